@@ -1,6 +1,6 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: Apache-2.0
-"""Score the groups and names of labelled sets from cached embeddings, beside Leiden and Ward.
+"""Score the groups and names of labelled sets from cached embeddings, beside plain baselines.
 
 usage: scoreboard.py BIN [SET ...] [--effort LEVEL ...] [--no-peers] [--sheets FOLDER]
 
@@ -9,11 +9,14 @@ A cell is the score, the number of groups, the share of images whose group's nam
 their class, in brackets the same for the word nearest to each group's mean embedding, and the
 share under a number or another empty name.
 The score is the adjusted Rand index; for a single kind, or kinds among unrelated
-photos, it is the mean F1 of each kind's best group. The peers get SigLIP's embeddings. No method is
-given the number of classes. Held-out, unseen and mixed-unseen run only if named: never tune on them.
+photos, it is the mean F1 of each kind's best group. "Tree" is the first effort with --themes off.
+The peers get SigLIP's embeddings. No method is given the number of classes.
+Each suite ends with its means, and with the first effort's largest loss to each baseline on one set.
+Held-out, unseen and mixed-unseen run only if named: never tune on them.
 In draws of mixed photos, one is placed if at least three photos of its group, and more than half, are
 of its broad kind. It is misplaced if at most half are. A SET with a "/" is the folder of a library.
-needs: numpy pillow scikit-learn igraph, and what bench_library.py needs
+"Into" sorts sets into the names of their classes, and "colours" groups them by colour.
+needs: numpy pillow scikit-learn igraph, what bench_library.py needs, and SigLIP in $ICA_MODELS_DIR
 """
 from __future__ import annotations
 
@@ -23,6 +26,7 @@ import functools
 import importlib
 import itertools
 import json
+import os
 import pathlib
 import random
 import re
@@ -35,10 +39,12 @@ from typing import Any, NamedTuple, TypeAlias
 import bench_library
 import numpy as np
 import numpy.typing as npt
+import openvino
 import photo_sets
 from PIL import Image, ImageDraw, ImageOps
 from sklearn.metrics import adjusted_rand_score, silhouette_score
 from sklearn.neighbors import kneighbors_graph
+from tokenizers import Tokenizer
 
 sys.path.insert(0, str(photo_sets.ROOT / "tools/training"))
 import vocabulary
@@ -50,17 +56,25 @@ SUITES = {
     "ten": ["pokemon", "cifar10", "seedlings", "medical", "charts", "steel", "jewellery", "sprites",
             "flowers17", "magnetictiles"],
     "development": ["butterflies", "objects67", "groceries", "aerial", "handsigns", "bloodcells", "dishes3k"],
+    "one-subject": ["memes", "fruit-freshness", "solar-panels", "apparel", "paintings", "yoga-poses"],
+    "people": ["sports", "actions"],
     "planted": ["planted-1", "planted-2", "planted-3"],
     "held-out": ["materials", "rooms", "waste", "scenes3k"],
     "unseen": ["pokemon80", "tinyimagenet"],
 }
-DEFAULT_SETS = ["six", "ten", "development", "planted", "grid", "flickr8k", "uploads", "mixed"]
+DEFAULT_SETS = ["six", "ten", "development", "one-subject", "people", "planted", "grid", "flickr8k", "uploads",
+                "mixed", "into", "colours"]
+INTO_SETS = [*SUITES["one-subject"], *SUITES["people"], *SUITES["six"], "cifar10", "charts", "jewellery", "flowers17",
+             "objects67", "groceries", "aerial", "clothing", "weather", "styles"]
+COLOUR_SETS = [("apparel", "subject,colour"), ("apparel", "colour"), ("garment-colours", "colour")]
+COLOURS = ["black", "white", "grey", "red", "orange", "yellow", "green", "blue", "purple", "pink", "brown"]
+OTHER = "Other photos"
 GRID_SETS = ["flowers102", "butterflies", "objects67", "shoes", "dishes3k"]
 GRID_KINDS, GRID_SIZES, WORST_CELLS = (1, 3, 10, 30, 100), (3, 10, 30, 100), 8
 PLANTED_KINDS = {"pokemon": 4, "medical": 2, "steel": 2, "charts": 2, "jewellery": 1,
                  "sprites": 2, "flowers17": 2}
 PLANTED_SIZE, LIBRARY_SIZE = 15, 592
-MODELS, SIGLIP_DIM = ("efficientnet-lite2", "siglip-base-patch16-224"), 768
+MODELS, SIGLIP_DIM, SIGLIP_TOKENS = ("efficientnet-lite2", "siglip-base-patch16-224"), 768, 64
 CACHE = photo_sets.PHOTOS / "embeddings"
 NEIGHBOURS = 10
 MIN_NAME_COSINE = 0.5
@@ -137,13 +151,13 @@ def grid(programs: pathlib.Path) -> Iterator[tuple[str, list[Item]]]:
             yield f"{name}, unrelated", items + rng.sample(load(programs, "flickr8k"), len(items) // 2)
 
 
-def run(programs: pathlib.Path, sets: list[list[Item]], effort: str) -> list[list[Group]]:
+def run(programs: pathlib.Path, sets: list[list[Item]], effort: str, *options: str) -> list[list[Group]]:
     with tempfile.TemporaryDirectory() as folder:
         files = [f"{folder}/{number}.npy" for number in range(len(sets))]
         for file, items in zip(files, sets, strict=True):
             np.save(file, np.array([item.embeddings for item in items]))
         output = subprocess.check_output(
-            [programs / "group_embeddings", "cluster", "--effort", effort, *files], text=True)
+            [programs / "group_embeddings", "cluster", "--effort", effort, *options, *files], text=True)
     results: list[list[Group]] = [[] for _ in sets]
     for number, _, name, *rows in (line.split("\t") for line in output.splitlines()):
         results[int(number)].append(Group(re.sub(r" \(\d+\)$", "", name), list(map(int, rows)),
@@ -173,9 +187,13 @@ def ward(rows: Matrix) -> Matrix:
                         key=lambda cut: silhouette_score(distances, cut, metric="precomputed")))
 
 
-def run_peer(peer: str, items: list[Item]) -> list[Group]:
+def siglip_rows(items: list[Item]) -> Matrix:
     rows = np.array([item.embeddings[-SIGLIP_DIM:] for item in items])
-    rows /= np.linalg.norm(rows, axis=1, keepdims=True)
+    return np.asarray(rows / np.linalg.norm(rows, axis=1, keepdims=True))
+
+
+def run_peer(peer: str, items: list[Item]) -> list[Group]:
+    rows = siglip_rows(items)
     rows -= rows.mean(axis=0)
     labels = (leiden if peer == "Leiden" else ward)(rows / np.linalg.norm(rows, axis=1, keepdims=True))
     return [Group("", np.flatnonzero(labels == label).tolist()) for label in set(labels)]
@@ -214,10 +232,29 @@ own_words = functools.cache(vocabulary.all_names)
 def nearest_words(items: list[Item], groups: list[Group]) -> list[Group]:
     """The plainest namer."""
     words, vectors = own_words()
-    rows = np.array([item.embeddings[-SIGLIP_DIM:] for item in items])
-    rows /= np.linalg.norm(rows, axis=1, keepdims=True)
+    rows = siglip_rows(items)
     nearest = (np.array([rows[group.rows].mean(axis=0) for group in groups]) @ vectors.T).argmax(axis=1)
     return [Group(group.name and words[word], group.rows) for group, word in zip(groups, nearest, strict=True)]
+
+
+@functools.cache
+def siglip_text_encoder() -> tuple[Tokenizer, openvino.CompiledModel]:
+    folder = pathlib.Path(os.environ["ICA_MODELS_DIR"], MODELS[1])
+    return (Tokenizer.from_file(str(folder / "tokenizer.json")),
+            openvino.compile_model(folder / "text.int8.onnx", "CPU", {"INFERENCE_PRECISION_HINT": "f32"}))
+
+
+@functools.cache
+def photo_of(phrase: str) -> Matrix:
+    tokenizer, model = siglip_text_encoder()
+    tokens = tokenizer.encode(f"a photo of {phrase.replace('_', ' ')}").ids + [1] * SIGLIP_TOKENS
+    vector = model(np.array([tokens[:SIGLIP_TOKENS]]))[0][0]
+    return np.asarray(vector / np.linalg.norm(vector))
+
+
+def nearest_phrases(items: list[Item], phrases: list[str]) -> Matrix:
+    """The plainest classifier: for each image, the index of its nearest phrase."""
+    return np.asarray((siglip_rows(items) @ np.array([photo_of(phrase) for phrase in phrases]).T).argmax(axis=1))
 
 
 def empty_share(groups: list[Group]) -> float:
@@ -243,11 +280,17 @@ def print_row(name: str, cells: Matrix) -> None:
     print(f"| {name} | {' | '.join(texts)} |", flush=True)
 
 
+def largest_loss(losses: dict[str, float]) -> str:
+    worst = max(losses, key=lambda name: losses[name])
+    return f"{losses[worst]:.3f} ({worst})" if losses[worst] > 0 else "none"
+
+
 def print_suite(args: argparse.Namespace, suite: str) -> None:
     sets = dict(grid(args.bin)) if suite == "grid" else {
         name: planted(args.bin, name) if name.startswith("planted-") else load(args.bin, name)
         for name in SUITES.get(suite, [suite])}
     results = [run(args.bin, list(sets.values()), effort) for effort in args.effort]
+    results.append(run(args.bin, list(sets.values()), args.effort[0], "--themes", "off"))
     results += [[run_peer(peer, items) for items in sets.values()] for peer in args.peers]
     table = {}
     for (name, items), partitions in zip(sets.items(), zip(*results, strict=True), strict=True):
@@ -260,6 +303,63 @@ def print_suite(args: argparse.Namespace, suite: str) -> None:
     for name in worst if suite == "grid" else table:
         print_row(name, table[name])
     print_row(f"mean of {len(table)}, {suite}", np.mean(list(table.values()), axis=0))
+    losses = [f"{baseline} {largest_loss({name: cells[column, 0] - cells[0, 0] for name, cells in table.items()})}"
+              for column, baseline in enumerate(["tree", *args.peers], len(args.effort))]
+    losses.append(f"nearest word {largest_loss({name: cells[0, 3] - cells[0, 2] for name, cells in table.items()})}")
+    print(f"| largest loss, {suite} | {', '.join(losses)} |", flush=True)
+
+
+def sort_into(args: argparse.Namespace, sets: list[list[Item]], names: list[str]) -> list[tuple[float, float]]:
+    """For each set, the accuracy on the images of these classes, and the share of the others that is kept out."""
+    scores = []
+    for items, groups in zip(sets, run(args.bin, sets, args.effort[0], "--into", "\n".join(names)), strict=True):
+        pairs = [(items[row].kind, group.name) for group in groups for row in group.rows]
+        scores.append((float(np.mean([kind == name for kind, name in pairs if kind in names])),
+                       float(np.mean([name == OTHER for kind, name in pairs if kind not in names] or [0]))))
+    return scores
+
+
+def print_into(args: argparse.Namespace) -> None:
+    """In a long tail, the first class keeps all its images, the second half of them, the third a third, and so on."""
+    print("| `--into` | accuracy | nearest name | in a long tail | nearest name | among ordinary photos | those kept out "
+          "| without every third name | those kept out |")
+    table = {}
+    for name in INTO_SETS:
+        items, rng = load(args.bin, name), random.Random(name)
+        names = sorted({item.kind for item in items})
+        tail = [item for rank, kind in enumerate(rng.sample(by_kind(items), len(names)), 1)
+                for item in kind[:max(1, len(kind) // rank)]]
+        among = items + rng.sample(load(args.bin, "flickr8k"), len(items) // 2)
+        phrases = [f"a {kind}" for kind in names]
+        nearest = [np.mean(np.array(names)[nearest_phrases(part, phrases)] == [item.kind for item in part])
+                   for part in (items, tail)]
+        whole, in_tail, in_library = sort_into(args, [items, tail, among], names)
+        fewer = sort_into(args, [items], [kind for i, kind in enumerate(names) if i % 3 != 2])[0]
+        table[name] = [whole[0], nearest[0], in_tail[0], nearest[1], *in_library, *fewer]
+        print(f"| {name} | {' | '.join(f'{cell:.2f}' for cell in table[name])} |", flush=True)
+    print(f"| mean of {len(table)} | {' | '.join(f'{cell:.3f}' for cell in np.mean(list(table.values()), axis=0))} |")
+    print(f"| largest loss | {largest_loss({name: row[1] - row[0] for name, row in table.items()})} "
+          f"| | {largest_loss({name: row[3] - row[2] for name, row in table.items()})} |")
+
+
+def print_colours(args: argparse.Namespace) -> None:
+    """The program reads the photos, because their pixels count too. A label begins with its colour."""
+    print("| `--by` | ARI | the default's groups, and the nearest colour with their name |")
+    table = {}
+    for name, aspects in COLOUR_SETS:
+        items, plain = load(args.bin, name), {}
+        truth = [item.kind if "subject" in aspects else item.kind.split("_")[0] for item in items]
+        for number, group in enumerate(run(args.bin, [items], args.effort[0])[0]):
+            colours = nearest_phrases([items[row] for row in group.rows], [f"{word} {group.name}" for word in COLOURS])
+            plain.update(zip(group.rows, colours + len(COLOURS) * number * ("subject" in aspects), strict=True))
+        result = json.loads(subprocess.check_output([args.bin / "image-cluster-ai", "cluster", "-q", "-f", "json", "--by",
+                                                     aspects, "--effort", args.effort[0], "-r", photo_sets.folder(name)]))
+        found = {file: number for number, group in enumerate(result["clusters"]) for file in group["image_ids"]}
+        scores = table[f"{name}, {aspects}"] = [adjusted_rand_score(truth, [found[str(item.file)] for item in items]),
+                                                adjusted_rand_score(truth, [plain[row] for row in range(len(items))])]
+        print(f"| {name}, {aspects} | {scores[0]:.2f} | {scores[1]:.2f} |", flush=True)
+    print(f"| mean of {len(table)} | {' | '.join(f'{cell:.3f}' for cell in np.mean(list(table.values()), axis=0))} |")
+    print(f"| largest loss | {largest_loss({name: row[1] - row[0] for name, row in table.items()})} |")
 
 
 def print_library(args: argparse.Namespace) -> None:
@@ -315,18 +415,23 @@ def main() -> None:
                                      formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("bin", type=pathlib.Path)
     parser.add_argument("sets", nargs="*", default=DEFAULT_SETS, metavar="SET",
-                        help=f"a photo set, a folder, or one of the suites {', '.join(SUITES)}, grid, uploads")
+                        help=f"a photo set, a folder, or one of the suites {', '.join(SUITES)}, grid, uploads, "
+                             "into, colours")
     parser.add_argument("--effort", nargs="+", default=["auto", "normal", "quick"], metavar="LEVEL")
     parser.add_argument("--no-peers", dest="peers", action="store_const", const=[],
                         default=["Leiden", "Ward"])
     parser.add_argument("--sheets", type=pathlib.Path, metavar="FOLDER")
     args = parser.parse_args()
-    print(f"| score (groups) named [nearest word] empty | {' | '.join(args.effort + args.peers)} |")
+    print(f"| score (groups) named [nearest word] empty | {' | '.join([*args.effort, 'tree', *args.peers])} |")
     for suite in args.sets:
         if suite == "flickr8k":
             print_library(args)
         elif suite == "uploads":
             print_uploads(args)
+        elif suite == "into":
+            print_into(args)
+        elif suite == "colours":
+            print_colours(args)
         elif suite in MIXED_POOLS:
             print_mixed(args, suite)
         elif "/" in suite:
