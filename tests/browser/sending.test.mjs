@@ -106,6 +106,6 @@ pageTest("only what is meant to be sent", () => `${server.url}#/c/${id}`, { widt
     writeFileSync(join(photos.path, `${WIDE}.json`), '{"inLockedFolder": true}');
     await go("");
     await client.button("kept.update").click();
-    await page.locator("ic-notices").getByText("Hid 1 photo that Google Takeout marks as locked or binned.").waitFor();
+    await page.locator("ic-notices").getByText("Hid 1 photo that Google Takeout marks as locked or binned, or keeps among such photos.").waitFor();
   });
 });
