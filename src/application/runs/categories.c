@@ -87,7 +87,8 @@ static enum ica_status encode(const struct reader *reader, struct ica_categories
         return ica_error_set(err, ICA_ECANCELLED, "The operation was cancelled.");
     }
     struct ica_buffer prompt = {.max_bytes = ICA_MAX_TOKEN_TEXT};
-    enum ica_status status = embedding ? ica_buffer_append_text(&prompt, "a photo of ", err)
+    /* With the article, SigLIP knows most names better, even plurals and those of people. */
+    enum ica_status status = embedding ? ica_buffer_append_text(&prompt, "a photo of a ", err)
                                        : ica_error_nomem(err, "the categories");
     if (!status) {
         status = !ica_query_terms(terms, false) ||

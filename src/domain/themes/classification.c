@@ -4,9 +4,9 @@
  * An image's logit for a category is that of its best prompt. Then a few rounds, as in k-means, add
  * its cosine to the mean of the category's other members.
  *
- * The user's own names are expected to occur, which allows two more steps. A part of each name's
- * mean logit is removed, because some words match everything. And since no prompt describes "Other
- * photos", an image goes there if it falls too far short of its category's best images.
+ * The user's own names have no prompt for "Other photos". So an image goes there if it falls too
+ * far short of its category's best images, and the more readily the more it resembles those that
+ * did.
  *
  * The constants were chosen on the development sets that docs/group-by.md lists. */
 #include "domain/themes/classification.h"
@@ -23,14 +23,13 @@
 #define ROUNDS         5
 #define TYPICAL_COSINE 0.3    /* a member's cosine to the mean of the others */
 #define TYPICAL_LOGIT  (-4.0) /* an image's logit for the mean of all names */
-#define MEAN_REMOVED   0.75
 #define CENTRE_PRIOR   50 /* the centre of a small set is its subject, so it is shrunk to zero */
 /* A category's bar (the logit that an image needs to fit it) is BAR_SLOPE times the mean of its
  * N_BEST highest logits, less BAR_SLACK. */
 #define N_BEST          3
-#define BAR_SLOPE       0.5
+#define BAR_SLOPE       0.4
 #define BAR_SLACK       0.5
-#define LOWEST_BAR      2.0
+#define LOWEST_BAR      1.0
 #define SUPPORT_WEIGHT  6.0
 #define NEUTRAL_SUPPORT 0.06
 /* All bars follow the log of the share of other photos, between these shares. */
@@ -58,9 +57,8 @@ static const struct rule {
 
 /* A category's statistics over the set. */
 struct tally {
-    double handicap; /* subtracted from its logits */
-    double bar;      /* the logit below which an image does not fit */
-    double square;   /* the squared length of the sum of its members' vectors */
+    double bar;    /* the logit below which an image does not fit */
+    double square; /* the squared length of the sum of its members' vectors */
 };
 
 struct job {
@@ -157,13 +155,11 @@ static void score_block(void *context, size_t first, size_t n, const float embed
     }
 }
 
-static struct tally calibrate(const struct job *job, size_t category)
+static double find_bar(const struct job *job, size_t category)
 {
     double best[N_BEST] = {0};
-    double sum = 0;
-    for (size_t i = 0; i < job->n; i++) {
-        double logit = job->logits[job->order[i] * job->n_categories + category];
-        sum += isfinite(logit) ? logit : 0;
+    for (size_t row = 0; row < job->n; row++) {
+        double logit = job->logits[row * job->n_categories + category];
         for (size_t k = 0; k < N_BEST && logit > best[N_BEST - 1]; k++) {
             double lower = fmin(best[k], logit);
             best[k] = fmax(best[k], logit);
@@ -174,8 +170,7 @@ static struct tally calibrate(const struct job *job, size_t category)
     for (size_t k = 0; k < N_BEST; k++) {
         bar += BAR_SLOPE * best[k] / N_BEST;
     }
-    return (struct tally){.handicap = MEAN_REMOVED * sum / (double)job->n,
-                          .bar = fmax(bar, LOWEST_BAR)};
+    return fmax(bar, LOWEST_BAR);
 }
 
 /* ---- Comparing images with each other -------------------------------------------------------- */
@@ -248,24 +243,31 @@ static double support(const struct job *job, size_t row, size_t category)
     return covers ? SUPPORT_WEIGHT * (sqrt(sum) - sqrt(NEUTRAL_SUPPORT)) : 0;
 }
 
+/* An image's cosine to a category's other members, from its product with their sum. The 1 discounts
+ * a tiny category. */
+static double cosine_to_members(const struct job *job, size_t row, size_t category, double product)
+{
+    double own = job->labels[row] == (int32_t)category;
+    return (product - own) / sqrt(job->tallies[category].square + own * (1 - 2 * product) + 1);
+}
+
 /* Replace a row's products with the categories' sums by its scores for them. */
 static void weigh(const struct job *job, size_t row, double values[])
 {
+    double to_others = job->has_members ? cosine_to_members(job, row, ICA_OTHER_CATEGORY,
+                                                            values[ICA_OTHER_CATEGORY])
+                                        : 0;
     for (size_t c = 0; c < job->n_categories; c++) {
-        double cosine = TYPICAL_COSINE;
-        if (job->has_members && c != ICA_OTHER_CATEGORY) {
-            /* The image is left out of its own category, and the 1 discounts a tiny one. */
-            double own = job->labels[row] == (int32_t)c;
-            cosine =
-                (values[c] - own) / sqrt(job->tallies[c].square + own * (1 - 2 * values[c]) + 1);
-        }
-        values[c] = (double)job->logits[row * job->n_categories + c] - job->tallies[c].handicap +
+        double cosine = job->has_members && c != ICA_OTHER_CATEGORY
+                            ? cosine_to_members(job, row, c, values[c])
+                            : TYPICAL_COSINE;
+        values[c] = (double)job->logits[row * job->n_categories + c] +
                     job->rule.pull * (cosine - TYPICAL_COSINE);
     }
     if (job->has_own_names) {
         size_t best = highest(values, job->n_categories);
         values[ICA_OTHER_CATEGORY] = job->tallies[best].bar + job->bar_shift -
-                                     job->tallies[best].handicap - support(job, row, best);
+                                     support(job, row, best) + job->rule.pull * to_others;
     }
 }
 
@@ -322,7 +324,7 @@ static enum ica_status refine(struct job *job, struct ica_work work, double sum[
                               struct ica_error *err)
 {
     for (size_t c = 0; c < job->n_categories && job->has_own_names; c++) {
-        job->tallies[c] = calibrate(job, c);
+        job->tallies[c].bar = find_bar(job, c);
     }
     const struct ica_block_loop loop = {.n_rows = job->n,
                                         .block_rows = BLOCK,
