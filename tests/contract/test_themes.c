@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Naming and sorting with the shipped tables. An image's SigLIP embedding is made of the directions
  * of the names that it is said to show. */
-#include "domain/themes/label_assignment.h"
+#include "domain/themes/theme_labels.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -12,6 +12,8 @@
 #include "domain/events/calendar.h"
 #include "domain/result.h"
 #include "domain/themes/broad_groups.h"
+#include "domain/themes/election.h"
+#include "domain/themes/subjects.h"
 #include "domain/vectors/dot.h"
 #include "support/cmocka_all.h"
 
@@ -429,8 +431,20 @@ static void test_namesakes_are_told_apart_by_their_dates(void **state)
 static void sort(void)
 {
     score();
-    const struct ica_label_assignment assignment = {.tree = tree, .scores = it.scores, .n = it.n};
-    assert_int_equal(ica_assign_labels(&assignment, it.theme_labels, NULL), ICA_OK);
+    struct ica_scratch scratch = {0};
+    bool votes[MAX_ROWS];
+    int32_t names[MAX_ROWS];
+    memset(votes, true, sizeof votes);
+    ica_names_elect(tree, it.scores, votes, it.n, names, &scratch);
+    assert_false(scratch.failed);
+    for (size_t row = 0; row < it.n; row++) {
+        const struct ica_theme_label rest = {ica_theme_of_images(tree, it.scores, &row, 1),
+                                             ICA_NO_NAME, false};
+        it.theme_labels[row] =
+            names[row] == ICA_NOISE ? rest : ica_subject_label(tree, (uint16_t)names[row]);
+    }
+    ica_theme_labels_list(tree, it.theme_labels, it.n, it.n, &(struct ica_theme_choice){0});
+    ica_scratch_clear(&scratch);
 }
 
 /* Assert a row's theme and name, and that these texts identify the same pair again. */

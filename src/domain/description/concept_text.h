@@ -10,7 +10,7 @@
 #include "domain/description/concepts/own_concepts.h"
 #include "domain/description/description.h"
 #include "domain/features.h"
-#include "domain/themes/label_assignment.h"
+#include "domain/themes/theme_labels.h"
 
 struct ica_result_image;
 

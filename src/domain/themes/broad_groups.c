@@ -1,41 +1,41 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The tree leaves mixed photos alone, in chance pairs, or in groups that no name tells apart. So:
+/* The tree leaves mixed photos alone, in chance pairs, or in groups without a clear border. So:
  *
- *   elect  Loose groups dissolve, and their images elect names (label_assignment.h).
+ *   elect  Such loose groups dissolve, and their images elect names (election.h).
  *   join   A stray, which is a single image or a loose pair, joins a group whose subject it shows.
  *          So does a twin of that group.
  *   rise   The other strays try ever broader subjects until they have company: dogs, pets, animals.
  *
- * How loose is loose grows with the set's variety, so a dataset of clear kinds stays as it is. The
- * constants were chosen with bench/scoreboard.py and its contact sheets. */
+ * Only the images' links and cosines decide what is loose, and never what they show. How loose is
+ * loose grows with the set's variety, so a dataset of clear kinds stays as it is. The constants
+ * were chosen with bench/scoreboard.py and its contact sheets. */
 #include "domain/themes/broad_groups.h"
 
 #include <math.h>
 #include <stdlib.h>
 #include <string.h>
 
-#include "domain/description/zero_shot/true_names.h"
+#include "domain/themes/election.h"
 #include "domain/themes/subjects.h"
 #include "domain/vectors/dot.h"
 
 /* Mean cosines within a group: */
 #define RELATED_COSINE 0.3  /* the tree joins nothing below it */
 #define LOOSE_COSINE   0.45 /* a small group below it has met by chance */
-#define SPECIES_COSINE 0.56
 #define KIND_COSINE    0.65 /* few groups of snapshots reach it */
 #define SHOT_COSINE    0.8  /* shots of one thing */
-/* Cosines with a group, relative to those within it: */
-#define HOST_RATIO    0.45
-#define SPECIES_RATIO 0.7
-#define TWIN_RATIO    0.55
+#define HOST_RATIO     0.45 /* a stray's cosine with a group, relative to those within it */
+#define HEAP_RATIO     0.4  /* the cohesion of an elected group, relative to that of the tree's */
+/* The share of a group's links that lead to its twin, among clear kinds and among mixed photos: */
+#define TWIN_LINKS       0.2
+#define MIXED_TWIN_LINKS 0.1
 /* An image's support for a subject: */
 #define SURE_SUPPORT   0.6
 #define PAIR_SUPPORT   0.4
 #define LIKELY_SUPPORT 0.28
-#define TWIN_SUPPORT   0.6 /* for a twin's subject, relative to that for a group's own */
 /* Shares of the set: */
 #define MIXED_SHARE      0.08 /* this many single images give full variety */
-#define SNAPSHOT_SHARE   0.6  /* so do this many people in loose groups */
+#define UNCLEAR_SHARE    0.6  /* so do this many images outside clear groups */
 #define BROADENING_SHARE 0.01 /* fewer strays are not worth making a group's name vaguer */
 
 #define MIXED_VARIETY 0.5 /* a more varied set gets coarser groups by subjects, not by looks */
@@ -54,13 +54,9 @@ struct group {
     struct ica_rows rows;
     float *mean;     /* the mean of its embeddings, each of unit length */
     double cohesion; /* the mean cosine of its pairs; 0 for a single image */
-    double people;   /* the share of its images that show people */
     uint16_t subject;
-    double support; /* the support of that subject */
     bool is_stray;
-    bool is_distinct;
-    bool is_estimate; /* SigLIP has seen none of its images */
-    bool is_species;  /* a close group of animals, plants or products */
+    bool is_clear;
     bool has_label;
     bool is_host;
     bool has_moved;
@@ -71,7 +67,6 @@ struct sorter {
     struct ica_theme_label *labels;
     struct ica_rows originals; /* copies are no company, so only these rows are sorted */
     struct ica_subjects subjects;
-    struct ica_subjects of_host; /* for weighing a second group at the same time */
     struct demands demands;
     double variety; /* from 0, if every image has a close group, to 1 or more for mixed photos */
     /* These last for one step: */
@@ -110,35 +105,28 @@ static struct demands demands_among(size_t n_images)
 /* Whether the group is less cohesive than `cosine`, which applies in full only to mixed photos. */
 static bool is_looser(const struct sorter *self, const struct group *group, double cosine)
 {
-    return !group->is_distinct && group->cohesion < blend(RELATED_COSINE, cosine, self->variety);
+    return !group->is_clear && group->cohesion < blend(RELATED_COSINE, cosine, self->variety);
 }
 
-static void measure(const struct sorter *self, struct group *group)
+static struct group measure(struct sorter *self, struct ica_rows rows)
 {
     const struct ica_features *features = self->visual->features;
-    const struct ica_name_tree *tree = self->subjects.tree;
-    double n = (double)group->rows.n;
-    size_t n_things = 0;
-    group->is_estimate = true;
-    for (size_t i = 0; i < group->rows.n; i++) {
-        const float *embedding = features->embeddings + group->rows.items[i] * features->dim;
+    double n = (double)rows.n;
+    struct group group = {rows, ica_scratch_array(&self->scratch, features->dim, sizeof(float)),
+                          .subject = ICA_NO_NAME,
+                          .has_label = !self->labels[rows.items[0]].is_visual};
+    for (size_t i = 0; i < rows.n && group.mean; i++) {
+        const float *embedding = features->embeddings + rows.items[i] * features->dim;
         double length = sqrt(ica_dot(embedding, embedding, features->dim));
         float weight = length > 0 ? (float)(1 / (length * n)) : 0;
         for (size_t k = 0; k < features->dim; k++) {
-            group->mean[k] += weight * embedding[k];
+            group.mean[k] += weight * embedding[k];
         }
-        const struct ica_name_scores *scores = &self->subjects.scores[group->rows.items[i]];
-        const struct ica_name *best = &tree->names[scores->names[0]];
-        n_things += best->is_natural || tree->themes[best->theme].is_things;
-        group->is_estimate &= scores->is_estimate;
-        group->people += scores->shows_person / n;
-        group->is_distinct |= self->visual->is_distinct[group->rows.items[i]];
+        group.is_clear |= self->visual->borders[rows.items[i]].is_clear;
     }
-    group->cohesion = n > 1 ? (n * cosine_of(self, group, group) - 1) / (n - 1) : 0;
-    group->has_label = !self->labels[group->rows.items[0]].is_visual;
-    group->is_species =
-        2 * n_things > group->rows.n && (group->is_distinct || group->cohesion >= SPECIES_COSINE);
-    group->is_stray = n < COMPANY && !group->is_species && is_looser(self, group, SHOT_COSINE);
+    group.cohesion = n > 1 && group.mean ? (n * cosine_of(self, &group, &group) - 1) / (n - 1) : 0;
+    group.is_stray = n < COMPANY && is_looser(self, &group, SHOT_COSINE);
+    return group;
 }
 
 static int largest_first(const void *left, const void *right)
@@ -157,16 +145,14 @@ static void list_groups(struct sorter *self)
     }
     const struct ica_row_groups parts =
         ica_rows_divide(self->originals, visual->groups, visual->n_groups, &self->scratch);
-    float **means = ica_scratch_matrix(&self->scratch, parts.n, visual->features->dim);
     self->groups = ica_scratch_array(&self->scratch, parts.n, sizeof *self->groups);
-    self->n_groups = self->scratch.failed ? 0 : parts.n;
-    if (self->n_groups > 0) {
+    if (parts.n > 0) {
         qsort(parts.items, parts.n, sizeof *parts.items, largest_first);
     }
-    for (size_t g = 0; g < self->n_groups; g++) {
-        self->groups[g] = (struct group){parts.items[g], means[g], .subject = ICA_NO_NAME};
-        measure(self, &self->groups[g]);
+    for (size_t g = 0; g < parts.n && self->groups; g++) {
+        self->groups[g] = measure(self, parts.items[g]);
     }
+    self->n_groups = self->scratch.failed ? 0 : parts.n;
 }
 
 /* Images with one label are one group, which has the number of their subject. */
@@ -196,38 +182,70 @@ static double fit_of(const struct sorter *self, double support, double cosine)
 
 /* ---- Elect ---- */
 
-/* A kind is a tight group, which the vocabulary may have no name of its own for. */
+/* A tight group is a kind, even if it is too small to be clear. */
 static bool is_kind(const struct group *group)
 {
-    return group->is_distinct ||
-           (group->cohesion >= KIND_COSINE && group->people < ICA_PEOPLE_SHARE);
+    return group->is_clear || group->cohesion >= KIND_COSINE;
 }
 
-/* Snapshots of people have no gaps between their kinds, so the tree cuts them at random. */
-static bool is_loose(const struct sorter *self, const struct group *group, double snapshots)
+/* `unclear` is 1 or more if most of the set is outside such kinds. */
+static bool is_loose(const struct sorter *self, const struct group *group, double unclear)
 {
-    double least = blend(RELATED_COSINE, SHOT_COSINE, snapshots * (1 + group->people));
     return (group->rows.n <= SMALL_GROUP && is_looser(self, group, LOOSE_COSINE)) ||
-           (!is_kind(group) && group->cohesion < least);
+           (!is_kind(group) && group->cohesion < blend(RELATED_COSINE, SHOT_COSINE, unclear));
 }
 
-/* A group that mostly finds no name stays as it is, unless it is a few dissimilar images. */
-static void dissolve(struct sorter *self, const struct group *group)
+/* What the election would make of the images. */
+struct outcome {
+    int32_t *names;    /* per row, or ICA_NOISE */
+    double *cohesions; /* per name: that of its voters */
+    double chance;     /* the cohesion of the whole set */
+};
+
+static struct outcome hold_election(struct sorter *self, const bool votes[])
 {
-    size_t n_named = 0;
-    for (size_t i = 0; i < group->rows.n; i++) {
-        n_named += self->labels[group->rows.items[i]].name != ICA_NO_NAME;
+    const struct ica_name_tree *tree = self->subjects.tree;
+    size_t n = self->visual->all.n;
+    struct outcome out = {ica_scratch_array(&self->scratch, n, sizeof *out.names),
+                          ica_scratch_array(&self->scratch, tree->n_names, sizeof *out.cohesions),
+                          measure(self, self->originals).cohesion};
+    ica_names_elect(tree, self->subjects.scores, votes, n, out.names, &self->scratch);
+    if (self->scratch.failed) {
+        return out;
     }
-    bool stays = self->labels[group->rows.items[0]].is_visual ||
-                 (2 * n_named < group->rows.n &&
-                  (group->rows.n > SMALL_GROUP || group->cohesion >= LOOSE_COSINE));
+    const struct ica_row_groups voters =
+        ica_rows_divide(self->originals, out.names, tree->n_names, &self->scratch);
+    for (size_t g = 0; g < voters.n; g++) {
+        out.cohesions[out.names[voters.items[g].items[0]]] =
+            measure(self, voters.items[g]).cohesion;
+    }
+    return out;
+}
+
+/* Names must say about as much as the group did: in a gallery, "paintings" would be one heap. A
+ * group that mostly finds no name stays too, unless it is a few dissimilar images. */
+static bool is_better_named(const struct group *group, const struct outcome *outcome)
+{
+    double n_named = 0;
+    double excess = 0;
     for (size_t i = 0; i < group->rows.n; i++) {
-        size_t row = group->rows.items[i];
-        uint16_t name = self->labels[row].name;
-        self->labels[row] = no_label;
-        if (!stays && name != ICA_NO_NAME) {
-            give_subject(self, (struct ica_rows){&row, 1}, name);
-        } else if (!stays) {
+        int32_t name = outcome->names[group->rows.items[i]];
+        n_named += name != ICA_NOISE;
+        excess += name != ICA_NOISE ? outcome->cohesions[name] - outcome->chance : 0;
+    }
+    bool is_heap =
+        group->rows.n > 1 && excess < HEAP_RATIO * n_named * (group->cohesion - outcome->chance);
+    return !is_heap && (2 * n_named >= (double)group->rows.n ||
+                        (group->rows.n <= SMALL_GROUP && group->cohesion < LOOSE_COSINE));
+}
+
+static void dissolve(const struct sorter *self, struct ica_rows rows, const int32_t names[])
+{
+    for (size_t i = 0; i < rows.n; i++) {
+        size_t row = rows.items[i];
+        if (names[row] != ICA_NOISE) {
+            give_subject(self, (struct ica_rows){&row, 1}, (uint16_t)names[row]);
+        } else {
             self->visual->groups[row] = (int32_t)self->visual->n_groups++;
         }
     }
@@ -235,26 +253,28 @@ static void dissolve(struct sorter *self, const struct group *group)
 
 static void elect(struct sorter *self)
 {
-    const struct ica_label_assignment election = {self->subjects.tree, self->subjects.scores,
-                                                  self->visual->all.n, .has_presets = true};
     double alone = -ODD_IMAGES / (double)self->originals.n;
-    double people = 0;
+    double outside = 0;
     list_groups(self);
     for (const struct group *group = self->groups; group < self->groups + self->n_groups; group++) {
         double share = (double)group->rows.n / (double)self->originals.n;
         alone += group->rows.n == 1 ? share : 0;
-        people += is_kind(group) ? 0 : share * group->people;
+        outside += is_kind(group) ? 0 : share;
     }
-    double snapshots = pow(people / SNAPSHOT_SHARE, 2);
-    self->variety = fmax(0, alone) / MIXED_SHARE + snapshots;
-    for (const struct group *group = self->groups; group < self->groups + self->n_groups; group++) {
-        for (size_t i = 0; i < group->rows.n; i++) {
-            self->labels[group->rows.items[i]].is_visual = !is_loose(self, group, snapshots);
+    double unclear = pow(outside / UNCLEAR_SHARE, 2);
+    self->variety = fmax(0, alone) / MIXED_SHARE + unclear;
+    bool *votes = ica_scratch_array(&self->scratch, self->visual->all.n, sizeof *votes);
+    for (size_t g = 0; g < self->n_groups && votes; g++) {
+        for (size_t i = 0; i < self->groups[g].rows.n; i++) {
+            votes[self->groups[g].rows.items[i]] = is_loose(self, &self->groups[g], unclear);
         }
     }
-    self->scratch.failed |= ica_assign_labels(&election, self->labels, NULL) != ICA_OK;
-    for (size_t g = 0; g < self->n_groups; g++) {
-        dissolve(self, &self->groups[g]);
+    const struct outcome outcome = hold_election(self, votes);
+    for (size_t g = 0; g < self->n_groups && !self->scratch.failed; g++) {
+        const struct group *group = &self->groups[g];
+        if (votes[group->rows.items[0]] && is_better_named(group, &outcome)) {
+            dissolve(self, group->rows, outcome.names);
+        }
     }
 }
 
@@ -266,60 +286,20 @@ static bool is_broad(const struct sorter *self, uint16_t subject)
     return subject >= tree->n_names || tree->names[subject].level > ICA_CONCEPT_BASIC;
 }
 
-/* What the group will be called, but never by the user's own names: they must not change groups. */
-static uint16_t find_subject(const struct sorter *self, const struct group *group,
-                             struct ica_name_tester *tester)
+/* Twins have one subject, and the tree cut through many links between them. Poses or species that
+ * merely share a name have few. */
+static bool are_twins(const struct sorter *self, const struct group *group,
+                      const struct group *host)
 {
-    if (group->has_label) {
-        return (uint16_t)self->visual->groups[group->rows.items[0]];
-    }
-    struct ica_candidate names[ICA_MAX_CANDIDATES];
-    const struct ica_tested_members members = ica_tested_members(
-        self->subjects.scores,
-        &(struct ica_cluster){.members = group->rows.items, .n_members = group->rows.n});
-    size_t n = ica_names_rank(tester, &members, names);
-    for (size_t i = 0; i < n && names[i].is_true; i++) {
-        if (names[i].name < tester->tree->n_names && names[i].second == ICA_NO_NAME) {
-            return is_broad(self, names[i].name) ? ica_subjects_best(&self->subjects)
-                                                 : names[i].name;
-        }
-    }
-    return ica_subjects_best(&self->subjects);
-}
-
-/* Two cartoon figures or two defects of steel may share their name, as two species do. Estimated
- * embeddings give most kinds the same few names, though they do know pets. */
-static bool is_apart(const struct ica_name_tree *tree, const struct group *group)
-{
-    bool is_pet = group->subject < tree->n_names && tree->names[group->subject].is_pet;
-    bool may_be_kind = group->is_distinct || (group->is_estimate && !group->has_label && !is_pet &&
-                                              group->rows.n > SMALL_GROUP);
-    return group->is_species || (may_be_kind && group->people < ICA_PEOPLE_SHARE);
-}
-
-/* Twins do not clearly differ, and each fits the other's subject nearly as well as its own. */
-static bool are_twins(struct sorter *self, const struct group *group, const struct group *host,
-                      double cosine)
-{
-    const struct ica_name_tree *tree = self->subjects.tree;
-    /* A close group of running dogs is no breed that "dogs running" must leave alone. */
-    bool is_scene = host->has_label && host->subject < tree->n_names &&
-                    tree->names[host->subject].subject != ICA_NO_NAME;
-    double cohesion = sqrt(fmax(0, group->cohesion * host->cohesion));
-    if (group->subject == ICA_NO_NAME || self->variety == 0 ||
-        (!is_scene && (is_apart(tree, group) || is_apart(tree, host))) ||
-        cosine < blend(1, TWIN_RATIO, self->variety) * cohesion) {
-        return false;
-    }
-    /* The scenes of one subject share its evidence. */
-    double least = is_scene && !group->has_label ? LIKELY_SUPPORT : TWIN_SUPPORT;
-    return (double)self->subjects.support.of[host->subject] >= least * group->support &&
-           (double)ica_subjects_weigh(&self->of_host, host->rows)[group->subject] >=
-               TWIN_SUPPORT * host->support;
+    const struct ica_visual_groups *visual = self->visual;
+    const struct ica_group_border *border = &visual->borders[group->rows.items[0]];
+    return group->subject == host->subject && !is_broad(self, group->subject) &&
+           visual->groups[border->neighbour] == visual->groups[host->rows.items[0]] &&
+           border->share >= blend(TWIN_LINKS, MIXED_TWIN_LINKS, self->variety);
 }
 
 /* The best of the larger groups that would take this one, which was weighed last; or NULL. */
-static const struct group *find_host(struct sorter *self, const struct group *group)
+static const struct group *find_host(const struct sorter *self, const struct group *group)
 {
     const struct group *best = NULL;
     double highest = 0;
@@ -330,10 +310,8 @@ static const struct group *find_host(struct sorter *self, const struct group *gr
         }
         double cosine = cosine_of(self, group, host);
         double fit = fit_of(self, support, cosine);
-        if (fit > highest &&
-            (group->is_stray
-                 ? cosine >= (host->is_species ? SPECIES_RATIO : HOST_RATIO) * host->cohesion
-                 : are_twins(self, group, host, cosine))) {
+        if (fit > highest && (group->is_stray ? cosine >= HOST_RATIO * host->cohesion
+                                              : are_twins(self, group, host))) {
             best = host;
             highest = fit;
         }
@@ -345,21 +323,17 @@ static const struct group *find_host(struct sorter *self, const struct group *gr
 static void join(struct sorter *self, bool have_risen)
 {
     list_groups(self);
-    struct ica_name_tester tester = ica_name_tester_new(self->subjects.tree, &self->scratch);
-    for (size_t g = 0; g < self->n_groups && !self->scratch.failed; g++) {
+    for (size_t g = 0; g < self->n_groups; g++) {
         struct group *group = &self->groups[g];
-        const float *support = ica_subjects_weigh(&self->subjects, group->rows);
-        if ((!group->is_stray || group->has_label) &&
-            !self->visual->is_taught[group->rows.items[0]]) {
-            group->subject = find_subject(self, group, &tester);
-            group->support = group->subject == ICA_NO_NAME ? 0 : (double)support[group->subject];
+        size_t first = group->rows.items[0];
+        (void)ica_subjects_weigh(&self->subjects, group->rows);
+        if (group->has_label) {
+            group->subject = (uint16_t)self->visual->groups[first];
+        } else if (!group->is_stray && !self->visual->is_taught[first]) {
+            group->subject = ica_subjects_best(&self->subjects);
         }
         const struct group *host = find_host(self, group);
         if (host) {
-            if (is_broad(self, host->subject) &&
-                !is_kind(host)) { /* or each stray would make its name vaguer */
-                give_subject(self, host->rows, host->subject);
-            }
             put_with(self, group->rows, host->rows.items[0]);
         } else if (group->subject != ICA_NO_NAME) {
             group->is_host = have_risen || !is_broad(self, group->subject);
@@ -513,8 +487,7 @@ enum ica_status ica_broad_groups_find(struct ica_visual_groups *visual,
                                       struct ica_theme_label labels[], struct ica_error *err)
 {
     struct sorter self = {
-        visual, labels, .subjects = ica_subjects_new(tree, scores, visual->all.n, &visual->memory),
-        .of_host = ica_subjects_new(tree, scores, visual->all.n, &visual->memory)};
+        visual, labels, .subjects = ica_subjects_new(tree, scores, visual->all.n, &visual->memory)};
     self.originals.items = ica_scratch_array(&visual->memory, visual->all.n, sizeof(size_t));
     if (visual->memory.failed) {
         return ica_error_nomem(err, "the groups");

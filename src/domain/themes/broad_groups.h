@@ -5,7 +5,7 @@
 #define ICA_DOMAIN_THEMES_BROAD_GROUPS_H
 
 #include "domain/clustering/auto/visual_groups.h"
-#include "domain/themes/label_assignment.h"
+#include "domain/themes/theme_labels.h"
 
 /* Regroup `visual`, and fill labels[row] for all rows. The members of a group get the same label,
  * which is visual unless they were chosen for it. Fails with ICA_ENOMEM. */

@@ -8,12 +8,14 @@
 #include "base/memory.h"
 #include "domain/clustering/partition.h"
 
+#define PEOPLE_SHARE  0.2 /* a group in which this share of the images show people is about them */
 #define DOUBT_POWER   0.1 /* an image that no name fits well still shows its broad kind */
-#define TRUE_SUPPORT  0.35
-#define BREADTH_POWER 0.15 /* how much a narrow subject is preferred */
+#define TRUE_SUPPORT  0.2
+#define BREADTH_POWER 0.4  /* how much a narrow subject is preferred */
 #define THEME_WEIGHT  5.0F /* a theme weighs as much as a name with 150 others below it */
 /* Lists of subjects: */
 #define MAIN_PART      0.5  /* the mean support that makes a subject the main one */
+#define MAIN_POWER     0.15 /* a list prefers narrow subjects less */
 #define MIN_PART       0.08 /* the mean support that any listed subject needs */
 #define PART_POWER     0.05 /* without a main subject, coverage matters more than detail */
 #define MEMBER_SUPPORT 0.25 /* a subject covers an image that has this support for it */
@@ -82,7 +84,7 @@ static bool shows_people(const struct ica_subjects *self, struct ica_rows rows)
     for (size_t i = 0; i < rows.n; i++) {
         n += self->scores[rows.items[i]].shows_person;
     }
-    return (double)n >= ICA_PEOPLE_SHARE * (double)rows.n;
+    return (double)n >= PEOPLE_SHARE * (double)rows.n;
 }
 
 /* People are never filed under animals, nor listed beside them. */
@@ -157,7 +159,7 @@ double ica_subjects_describe(struct ica_subjects *self, struct ica_rows rows, si
     *text = '\0';
     for (size_t part = 0, n_left = n; part < max_parts && coverage < FULL_COVERAGE; part++) {
         (void)weigh(self, (struct ica_rows){sample, n_left}, shows_people(self, rows));
-        uint16_t subject = find_best(self, MAIN_PART, BREADTH_POWER);
+        uint16_t subject = find_best(self, MAIN_PART, MAIN_POWER);
         subject = subject == ICA_NO_NAME ? find_best(self, MIN_PART, PART_POWER) : subject;
         if (subject == ICA_NO_NAME) {
             break;

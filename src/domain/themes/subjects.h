@@ -5,10 +5,7 @@
 #define ICA_DOMAIN_THEMES_SUBJECTS_H
 
 #include "domain/clustering/auto/row_groups.h"
-#include "domain/themes/label_assignment.h"
-
-#define ICA_PEOPLE_SHARE                                                                           \
-    0.2 /* a group in which this share of the images show people is about them */
+#include "domain/themes/theme_labels.h"
 
 struct ica_subjects {
     const struct ica_name_tree *tree;

@@ -5,7 +5,7 @@
 
 #include "base/parallel.h"
 #include "domain/result.h"
-#include "domain/themes/label_assignment.h"
+#include "domain/themes/theme_labels.h"
 
 /* Everything is borrowed, and has one entry per image of the result. */
 struct ica_theme_evidence {

@@ -7,7 +7,7 @@
 
 #include "application/collections/lookups.h"
 #include "domain/themes/contents.h"
-#include "domain/themes/label_assignment.h"
+#include "domain/themes/theme_labels.h"
 
 struct listing {
     const struct ica_name_tree *tree; /* NULL if there are no themes */

@@ -8,7 +8,7 @@
 #include "application/collections/grouping_settings.h"
 #include "application/collections/update/grouping_steps.h"
 #include "base/scratch.h"
-#include "domain/themes/label_assignment.h"
+#include "domain/themes/theme_labels.h"
 
 /* New images can be filed under the groups that have a name and theme of the vocabulary. Returns
  * whether there is one. */

@@ -29,9 +29,11 @@
 #define CHANCE_COSINE    0.12 /* a few images are this alike by chance, divided by their number */
 #define MIN_SPREAD       0.02 /* keeps the cohesion of near-duplicates finite */
 #define COPY_COSINE      0.95 /* a leaf may also have other shots of the same thing */
-/* A group is distinct if it reaches either. Few groups of ordinary photos do. */
-#define DISTINCT_ISOLATION 0.9
-#define DISTINCT_COSINE    0.8
+/* Ordinary photos have no gaps between their kinds, so the tree cuts through many of their links. A
+ * group is clear if it keeps nearly all of its links, or most of them while it loses fewer than a
+ * few images have. */
+#define CLEAR_ISOLATION 0.9
+#define LOST_IMAGES     6
 
 struct cut {
     struct ica_kind_tree tree;
@@ -111,6 +113,13 @@ static void choose_branches(struct cut *self)
     self->typical_size = exp(logarithms / (double)self->tree.n_leaves);
 }
 
+static void clear_sums(const struct cut *self, size_t leaf)
+{
+    for (size_t e = self->tree.starts[leaf]; e < self->tree.starts[leaf + 1]; e++) {
+        self->sums[self->groups[self->tree.links[e].to]] = 0;
+    }
+}
+
 /* A tree never takes back an early join, so each leaf may move to the group that most of its links
  * lead to. A large group attracts links by its size alone, so they count less. */
 static void vote(const struct cut *self, size_t leaf)
@@ -125,8 +134,59 @@ static void vote(const struct cut *self, size_t leaf)
             self->groups[leaf] = group;
         }
     }
-    for (size_t e = tree->starts[leaf]; e < tree->starts[leaf + 1]; e++) {
-        self->sums[self->groups[tree->links[e].to]] = 0;
+    clear_sums(self, leaf);
+}
+
+/* ---- Borders ---- */
+
+static bool is_clear(const struct ica_branch *group, size_t n_images)
+{
+    return group->size >= (double)ica_min_group_size(n_images) &&
+           (group->isolation >= CLEAR_ISOLATION ||
+            (2 * group->isolation >= 1 && (1 - group->isolation) * group->size < LOST_IMAGES));
+}
+
+/* `self->heads` has a row of each group. */
+static struct ica_group_border find_border(const struct cut *self, struct ica_rows rows,
+                                           size_t n_images)
+{
+    const struct ica_kind_tree *tree = &self->tree;
+    size_t own = self->groups[tree->leaves[rows.items[0]]];
+    size_t nearest = own;
+    double most = 0;
+    double total = 0;
+    for (size_t i = 0; i < rows.n; i++) {
+        size_t leaf = tree->leaves[rows.items[i]];
+        for (size_t e = tree->starts[leaf]; e < tree->starts[leaf + 1]; e++) {
+            size_t other = self->groups[tree->links[e].to];
+            total += (double)tree->links[e].weight;
+            self->sums[other] += (double)tree->links[e].weight;
+            if (other != own && self->sums[other] > most) {
+                nearest = other;
+                most = self->sums[other];
+            }
+        }
+    }
+    for (size_t i = 0; i < rows.n; i++) {
+        clear_sums(self, tree->leaves[rows.items[i]]);
+    }
+    return (struct ica_group_border){is_clear(&tree->branches[own], n_images), self->heads[nearest],
+                                     most > 0 ? most / total : 0};
+}
+
+static void find_borders(const struct cut *self, struct ica_visual_groups *out,
+                         struct ica_scratch *scratch)
+{
+    const struct ica_row_groups groups =
+        ica_rows_divide(out->all, out->groups, out->n_groups, scratch);
+    for (size_t g = 0; g < groups.n; g++) {
+        self->heads[out->groups[groups.items[g].items[0]]] = groups.items[g].items[0];
+    }
+    for (size_t g = 0; g < groups.n; g++) {
+        const struct ica_group_border border = find_border(self, groups.items[g], out->all.n);
+        for (size_t i = 0; i < groups.items[g].n; i++) {
+            out->borders[groups.items[g].items[i]] = border;
+        }
     }
 }
 
@@ -210,11 +270,7 @@ static void cut_tree(struct cut *self, struct ica_visual_groups *out)
         }
     }
     for (size_t row = 0; row < out->all.n; row++) {
-        const struct ica_branch *group = &tree->branches[self->groups[tree->leaves[row]]];
-        out->groups[row] = (int32_t)(group - tree->branches);
-        out->is_distinct[row] =
-            group->size >= (double)ica_min_group_size(out->all.n) &&
-            (group->isolation >= DISTINCT_ISOLATION || group->cosine >= DISTINCT_COSINE);
+        out->groups[row] = (int32_t)self->groups[tree->leaves[row]];
     }
     out->n_groups = tree->n_branches;
 }
@@ -231,7 +287,7 @@ enum ica_status ica_visual_groups_find(const struct ica_features *features, stru
     out->features = features;
     out->all = (struct ica_rows){ica_scratch_array(&out->memory, n, sizeof(size_t)), n};
     out->groups = ica_scratch_array(&out->memory, n, sizeof *out->groups);
-    out->is_distinct = ica_scratch_array(&out->memory, n, sizeof *out->is_distinct);
+    out->borders = ica_scratch_array(&out->memory, n, sizeof *out->borders);
     out->is_taught = ica_scratch_array(&out->memory, n, sizeof *out->is_taught);
     out->originals = ica_scratch_array(&out->memory, n, sizeof *out->originals);
     out->min_cosine = cut.min_cosine;
@@ -243,7 +299,9 @@ enum ica_status ica_visual_groups_find(const struct ica_features *features, stru
         status ? status : ica_kind_tree_build(features, out->all, work, &scratch, &cut.tree, err);
     if (!status) {
         cut_tree(&cut, out);
+        find_borders(&cut, out, &scratch);
         list_joins(&cut, out);
+        status = scratch.failed ? ica_error_nomem(err, "the clustering") : ICA_OK;
     }
     ica_scratch_clear(&scratch);
     return status;

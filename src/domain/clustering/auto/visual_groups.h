@@ -1,12 +1,18 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The groups that images form by their looks alone, and which of them are distinct: so tight or so
- * well separated that no name may split them. */
+/* The groups that images form by their looks alone, and how clearly they form them. */
 #ifndef ICA_DOMAIN_CLUSTERING_AUTO_VISUAL_GROUPS_H
 #define ICA_DOMAIN_CLUSTERING_AUTO_VISUAL_GROUPS_H
 
 #include "base/parallel.h"
 #include "domain/clustering/auto/row_groups.h"
 #include "domain/clustering/partition.h"
+
+/* How a group stands in the graph of nearest neighbours. */
+struct ica_group_border {
+    bool is_clear;    /* few of its links lead out of it, so no name may split it */
+    size_t neighbour; /* a row of the group that most of those lead to */
+    double share;     /* the share of all its links that do; 0 if there is no such group */
+};
 
 /* Starts all zero. */
 struct ica_visual_groups {
@@ -15,7 +21,7 @@ struct ica_visual_groups {
     struct ica_rows all; /* every row, sorted by content */
     int32_t *groups;     /* per row: below `n_groups` */
     size_t n_groups;
-    bool *is_distinct;      /* per row */
+    struct ica_group_border *borders; /* per row: that of the group in which it was found */
     bool *is_taught;        /* per row: the caller marks groups that have a name of the user's */
     size_t *originals;      /* per row: the row that it is a copy of, or else itself */
     double min_cosine;      /* images that are less alike were never grouped */

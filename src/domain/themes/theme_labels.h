@@ -1,9 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Groups images by assigning labels: the themes and names are chosen for the whole set, and each
- * image goes to a name that is true of it. The outcome does not depend on the order of the images.
- */
-#ifndef ICA_DOMAIN_THEMES_LABEL_ASSIGNMENT_H
-#define ICA_DOMAIN_THEMES_LABEL_ASSIGNMENT_H
+/* The themes that a set is listed under, and the labels of groups that were sorted by names. */
+#ifndef ICA_DOMAIN_THEMES_THEME_LABELS_H
+#define ICA_DOMAIN_THEMES_THEME_LABELS_H
 
 #include "domain/description/description.h"
 #include "domain/description/zero_shot/name_scores.h"
@@ -17,11 +15,15 @@ struct ica_theme_choice {
     bool is_listed[ICA_MAX_THEMES];
 };
 
+/* Add to shares[t] the image's evidence for theme t and all themes below it. */
+void ica_theme_shares_add(const struct ica_name_tree *tree, const struct ica_name_scores *image,
+                          double shares[ICA_MAX_THEMES]);
+
 /* The narrowest theme that is true of the `n` images scores[rows[i]] together, or ICA_NO_THEME. */
 uint16_t ica_theme_of_images(const struct ica_name_tree *tree,
                              const struct ica_name_scores scores[], const size_t rows[], size_t n);
 
-/* ---- Assigning images ---- */
+/* ---- Labels ---- */
 
 /* The theme (parent category) and name assigned to an image. Images with equal labels
  * form a group. */
@@ -31,22 +33,9 @@ struct ica_theme_label {
     bool is_visual; /* the image was grouped by its looks, so only the theme applies */
 };
 
-/* Everything is borrowed. */
-struct ica_label_assignment {
-    const struct ica_name_tree *tree;
-    const struct ica_name_scores *scores;
-    size_t n;
-    bool has_presets; /* labels in the output that are visual or have a name are already decided */
-};
-
 /* Nobody would make a group of "ingredients" or "hoofed animals". A broad name is allowed only if
  * it is also a theme below another: "drinks". */
 bool ica_may_name_group(const struct ica_name_tree *tree, uint16_t index);
-
-/* Fill out[i] for each image. ICA_ENOMEM. */
-enum ica_status ica_assign_labels(const struct ica_label_assignment *assignment,
-                                  struct ica_theme_label out[],
-                                  struct ica_error *err) ICA_MUST_CHECK;
 
 /* Add to `choice` the themes that list the `n` labels best, and move each label to one of them. */
 void ica_theme_labels_list(const struct ica_name_tree *tree, struct ica_theme_label labels[],
@@ -56,13 +45,14 @@ void ica_theme_labels_list(const struct ica_name_tree *tree, struct ica_theme_la
 bool ica_theme_label_is_broad(const struct ica_name_tree *tree, struct ica_theme_label label);
 
 /* Whether the label's name, or else its theme, may be true of the image. This is a looser test than
- * assignment uses. `support` is working memory. */
+ * the election uses. `support` is working memory. */
 bool ica_theme_label_is_plausible(const struct ica_name_tree *tree,
                                   struct ica_theme_label theme_label,
                                   const struct ica_name_scores *scores,
                                   struct ica_support *support);
 
-/* A number below ica_theme_label_count() that is different for each label of one assignment. */
+/* A number below ica_theme_label_count() that is different for each name, and for each theme
+ * without one. */
 size_t ica_theme_label_number(const struct ica_name_tree *tree, struct ica_theme_label theme_label);
 size_t ica_theme_label_count(const struct ica_name_tree *tree);
 

@@ -1,21 +1,12 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Assigns labels: the themes and names are chosen for the whole set, and each image goes to a
- * name that is true of it.
- *
- * Names are elected, as by a single transferable vote. Each image ranks the names that are true of
- * it, narrow ones first, and goes to the first that is still open. Names with too few votes are
- * closed one by one, so "dogs in a pool" gives way to "dogs in the water". The themes are then
- * chosen to list these groups and the images that remain. An image's theme and name are its label.
- *
- * The constants were chosen on half of Flickr8k and on three blogs (bench/quality.md). */
-#include "domain/themes/label_assignment.h"
+/* The constants were chosen on half of Flickr8k and on three blogs (bench/quality.md). */
+#include "domain/themes/theme_labels.h"
 
 #include <math.h>
 #include <stdio.h>
 #include <string.h>
 
 #include "base/text.h"
-#include "base/top_k.h"
 #include "domain/clustering/auto/visual_groups.h"
 #include "domain/themes/contents.h"
 
@@ -48,9 +39,8 @@ static int depth(const struct ica_name_tree *tree, size_t theme)
     return n;
 }
 
-/* Add to shares[t] the image's evidence for theme t and all themes below it. */
-static void theme_shares_add(const struct ica_name_tree *tree, const struct ica_name_scores *image,
-                             double shares[ICA_MAX_THEMES])
+void ica_theme_shares_add(const struct ica_name_tree *tree, const struct ica_name_scores *image,
+                          double shares[ICA_MAX_THEMES])
 {
     for (size_t k = 0; k < image->n; k++) {
         for (uint16_t theme = tree->names[image->names[k]].theme; theme != ICA_NO_THEME;
@@ -67,7 +57,7 @@ uint16_t ica_theme_of_images(const struct ica_name_tree *tree,
     double people = 0;
     for (size_t i = 0; i < n; i++) {
         const struct ica_name_scores *image = &scores[rows[i]];
-        theme_shares_add(tree, image, shares);
+        ica_theme_shares_add(tree, image, shares);
         for (size_t k = 0; k < image->n; k++) {
             people += tree->names[image->names[k]].is_person ? (double)image->shares[k] : 0;
         }
@@ -172,46 +162,9 @@ void ica_theme_labels_list(const struct ica_name_tree *tree, struct ica_theme_la
     }
 }
 
-/* ---- Assigning images ---- */
+/* ---- Labels ---- */
 
-#define MAX_CHOICES 8
-/* The support that a name needs; see min_support(). */
-#define MIN_SUPPORT            0.09
-#define MIN_ESTIMATE_SUPPORT   0.22
-#define MIN_PARTICULAR_SUPPORT 0.4
-#define BREADTH_SUPPORT        0.04
-#define AMPLE_SUPPORT          0.55
-#define MIN_SUBJECT_SUPPORT    0.42 /* "children on the beach" must show children */
-#define MIN_THEME_SUPPORT      0.2
-#define PLAUSIBLE_FIT          0.1 /* support relative to that of the image's best name */
-/* A vote weighs as much as its support, so a few clear images make a group as well as many faint
- * ones. Weights are integers, so that their sums are the same in any order. */
-#define FULL_VOTE    1000
-#define TYPICAL_VOTE 250
-#define MAX_VOTE     450
-
-struct choice {
-    uint16_t name;
-    uint16_t vote;
-    float worth;
-};
-
-struct ballot {
-    struct choice choices[MAX_CHOICES]; /* the best first */
-    size_t n;
-};
-
-struct candidate {
-    bool is_closed;
-    size_t votes;
-};
-
-struct assigner {
-    const struct ica_label_assignment *in;
-    struct ica_theme_label *out;
-    struct ballot *ballots;       /* per image */
-    struct candidate *candidates; /* per name */
-};
+#define PLAUSIBLE_FIT 0.1 /* support relative to that of the image's best name */
 
 bool ica_may_name_group(const struct ica_name_tree *tree, uint16_t index)
 {
@@ -225,165 +178,6 @@ bool ica_may_name_group(const struct ica_name_tree *tree, uint16_t index)
            (name->level == ICA_CONCEPT_FINE || name->level == ICA_CONCEPT_BASIC);
 }
 
-/* A very particular name ("salt flats") attracts its lookalikes. Estimated embeddings recognise
- * settings well, and other things less well. A broad name collects
- * stray evidence from all the names below it, and so needs more. */
-static double min_support(const struct ica_name *name, bool is_estimate)
-{
-    double least = MIN_SUPPORT;
-    if (name->is_variety || (name->level == ICA_CONCEPT_FINE && name->size == 1)) {
-        least = MIN_PARTICULAR_SUPPORT;
-    } else if (is_estimate && !name->is_obvious) {
-        least = MIN_ESTIMATE_SUPPORT;
-    }
-    return fmin(AMPLE_SUPPORT, least + BREADTH_SUPPORT * (sqrt(name->size) - 1));
-}
-
-static int best_first(const void *left, const void *right)
-{
-    const struct choice *a = left;
-    const struct choice *b = right;
-    return a->worth != b->worth ? (a->worth > b->worth ? -1 : 1) : (int)a->name - (int)b->name;
-}
-
-static void fill_ballot(const struct assigner *assigner, size_t row, struct ica_support *support)
-{
-    const struct ica_label_assignment *in = assigner->in;
-    const struct ica_name_scores *scores = &in->scores[row];
-    struct ballot *ballot = &assigner->ballots[row];
-    struct ica_top_k top = {ballot->choices, 0, MAX_CHOICES, sizeof(struct choice), best_first};
-    double themes[ICA_MAX_THEMES] = {0};
-    theme_shares_add(in->tree, scores, themes);
-    ica_support_of_image(support, in->tree, scores);
-    for (size_t i = 0; i < support->n; i++) {
-        uint16_t index = support->names[i];
-        const struct ica_name *name = &in->tree->names[index];
-        bool is_true = (double)support->of[index] >= min_support(name, scores->is_estimate) &&
-                       themes[name->theme] >= MIN_THEME_SUPPORT &&
-                       (name->subject == ICA_NO_NAME ||
-                        (double)support->of[name->subject] >= MIN_SUBJECT_SUPPORT);
-        if (is_true && ica_may_name_group(in->tree, index)) {
-            const struct choice choice = {index,
-                                          (uint16_t)fminf(FULL_VOTE * support->of[index], MAX_VOTE),
-                                          support->of[index] / sqrtf(name->size)};
-            ica_top_k_offer(&top, &choice);
-        }
-    }
-    ica_top_k_sort(&top);
-    ballot->n = top.n;
-}
-
-/* File the image under the first open name on its ballot. */
-static void vote(const struct assigner *assigner, size_t row)
-{
-    const struct ballot *ballot = &assigner->ballots[row];
-    assigner->out[row].name = ICA_NO_NAME;
-    for (size_t k = 0; k < ballot->n; k++) {
-        struct candidate *candidate = &assigner->candidates[ballot->choices[k].name];
-        if (!candidate->is_closed) {
-            assigner->out[row].name = ballot->choices[k].name;
-            candidate->votes += ballot->choices[k].vote;
-            return;
-        }
-    }
-}
-
-/* The next name to close, or ICA_NO_NAME if all have enough votes. Narrow names go before broad
- * ones, which may still get enough from them. */
-static uint16_t find_loser(const struct assigner *assigner)
-{
-    const struct ica_name_tree *tree = assigner->in->tree;
-    size_t least = TYPICAL_VOTE * ica_min_group_size(assigner->in->n);
-    uint16_t loser = ICA_NO_NAME;
-    size_t lowest = SIZE_MAX;
-    for (uint16_t i = 0; i < tree->n_everyday; i++) {
-        const struct candidate *candidate = &assigner->candidates[i];
-        size_t rank = tree->names[i].size * least + candidate->votes;
-        if (!candidate->is_closed && candidate->votes > 0 && candidate->votes < least &&
-            rank < lowest) {
-            loser = i;
-            lowest = rank;
-        }
-    }
-    return loser;
-}
-
-static void elect_names(const struct assigner *assigner, struct ica_support *support)
-{
-    for (size_t row = 0; row < assigner->in->n; row++) {
-        struct ica_theme_label *label = &assigner->out[row];
-        if (!assigner->in->has_presets) {
-            *label = (struct ica_theme_label){.name = ICA_NO_NAME};
-        }
-        if (label->name != ICA_NO_NAME) {
-            assigner->ballots[row] = (struct ballot){{{.name = label->name, .vote = MAX_VOTE}}, 1};
-        } else if (!label->is_visual) {
-            fill_ballot(assigner, row, support);
-        }
-        vote(assigner, row);
-    }
-    for (uint16_t loser; (loser = find_loser(assigner)) != ICA_NO_NAME;) {
-        assigner->candidates[loser].is_closed = true;
-        for (size_t row = 0; row < assigner->in->n; row++) {
-            if (assigner->out[row].name == loser) {
-                vote(assigner, row);
-            }
-        }
-    }
-}
-
-/* Whether a group of that name would be the whole theme again. */
-static bool repeats_theme(const struct ica_name_tree *tree, struct ica_theme_label theme_label)
-{
-    const struct ica_name *name = &tree->names[theme_label.name];
-    const struct ica_theme *theme = &tree->themes[theme_label.theme];
-    return (theme->synonym != ICA_NO_NAME &&
-            ica_name_implies(&tree->names[theme->synonym], theme_label.name)) ||
-           (name->subject == ICA_NO_NAME && strcmp(name->nouns[0].plural, theme->names[0]) == 0);
-}
-
-static void assign_themes(const struct assigner *assigner)
-{
-    const struct ica_label_assignment *in = assigner->in;
-    for (size_t row = 0; row < in->n; row++) {
-        struct ica_theme_label *label = &assigner->out[row];
-        if (label->name != ICA_NO_NAME) {
-            label->theme = in->tree->names[label->name].theme;
-        } else if (!label->is_visual) {
-            label->theme = ica_theme_of_images(in->tree, in->scores, &row, 1);
-        }
-    }
-    ica_theme_labels_list(in->tree, assigner->out, in->n, in->n, &(struct ica_theme_choice){0});
-    for (size_t row = 0; row < in->n; row++) {
-        struct ica_theme_label *label = &assigner->out[row];
-        if (label->name != ICA_NO_NAME && label->theme != ICA_NO_THEME &&
-            ica_theme_label_is_broad(in->tree, *label) && repeats_theme(in->tree, *label)) {
-            label->name = ICA_NO_NAME;
-        }
-    }
-}
-
-enum ica_status ica_assign_labels(const struct ica_label_assignment *assignment,
-                                  struct ica_theme_label out[], struct ica_error *err)
-{
-    struct ica_scratch scratch = {0};
-    struct ica_support support = ica_support_new(assignment->tree, &scratch);
-    const struct assigner assigner = {
-        .in = assignment,
-        .out = out,
-        .ballots = ica_scratch_array(&scratch, assignment->n, sizeof *assigner.ballots),
-        .candidates =
-            ica_scratch_array(&scratch, assignment->tree->n_names, sizeof *assigner.candidates),
-    };
-    enum ica_status status = scratch.failed ? ica_error_nomem(err, "the themes") : ICA_OK;
-    if (!scratch.failed) {
-        elect_names(&assigner, &support);
-        assign_themes(&assigner);
-    }
-    ica_scratch_clear(&scratch);
-    return status;
-}
-
 bool ica_theme_label_is_plausible(const struct ica_name_tree *tree,
                                   struct ica_theme_label theme_label,
                                   const struct ica_name_scores *scores, struct ica_support *support)
@@ -394,7 +188,7 @@ bool ica_theme_label_is_plausible(const struct ica_name_tree *tree,
         amount = (double)support->of[theme_label.name];
     } else if (theme_label.theme != ICA_NO_THEME) {
         double themes[ICA_MAX_THEMES] = {0};
-        theme_shares_add(tree, scores, themes);
+        ica_theme_shares_add(tree, scores, themes);
         amount = themes[theme_label.theme];
     }
     return amount >= PLAUSIBLE_FIT * (double)ica_best_share(scores);

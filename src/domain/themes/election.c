@@ -1,0 +1,162 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Names are elected, as by a single transferable vote. Each image ranks the names that are true of
+ * it, narrow ones first, and goes to the first that is still open. Names with too few votes are
+ * closed one by one, so "dogs in a pool" gives way to "dogs in the water".
+ *
+ * The constants were chosen on half of Flickr8k and on three blogs (bench/quality.md). */
+#include "domain/themes/election.h"
+
+#include <math.h>
+
+#include "base/top_k.h"
+#include "domain/clustering/auto/visual_groups.h"
+#include "domain/themes/theme_labels.h"
+
+#define MAX_CHOICES 8
+/* The support that a name needs; see min_support(). */
+#define MIN_SUPPORT            0.09
+#define MIN_ESTIMATE_SUPPORT   0.22
+#define MIN_PARTICULAR_SUPPORT 0.4
+#define BREADTH_SUPPORT        0.04
+#define AMPLE_SUPPORT          0.55
+#define MIN_SUBJECT_SUPPORT    0.42 /* "children on the beach" must show children */
+#define MIN_THEME_SUPPORT      0.2
+/* A vote weighs as much as its support, so a few clear images make a group as well as many faint
+ * ones. Weights are integers, so that their sums are the same in any order. */
+#define FULL_VOTE    1000
+#define TYPICAL_VOTE 250
+#define MAX_VOTE     450
+
+struct choice {
+    uint16_t name;
+    uint16_t vote;
+    float worth;
+};
+
+struct ballot {
+    struct choice choices[MAX_CHOICES]; /* the best first */
+    size_t n;
+};
+
+struct candidate {
+    bool is_closed;
+    size_t votes;
+};
+
+struct election {
+    const struct ica_name_tree *tree;
+    const struct ica_name_scores *scores;
+    size_t n;
+    int32_t *out;
+    struct ballot *ballots;       /* per image */
+    struct candidate *candidates; /* per name */
+};
+
+/* A very particular name ("salt flats") attracts its lookalikes. Estimated embeddings recognise
+ * settings well, and other things less well. A broad name collects
+ * stray evidence from all the names below it, and so needs more. */
+static double min_support(const struct ica_name *name, bool is_estimate)
+{
+    double least = MIN_SUPPORT;
+    if (name->is_variety || (name->level == ICA_CONCEPT_FINE && name->size == 1)) {
+        least = MIN_PARTICULAR_SUPPORT;
+    } else if (is_estimate && !name->is_obvious) {
+        least = MIN_ESTIMATE_SUPPORT;
+    }
+    return fmin(AMPLE_SUPPORT, least + BREADTH_SUPPORT * (sqrt(name->size) - 1));
+}
+
+static int best_first(const void *left, const void *right)
+{
+    const struct choice *a = left;
+    const struct choice *b = right;
+    return a->worth != b->worth ? (a->worth > b->worth ? -1 : 1) : (int)a->name - (int)b->name;
+}
+
+static void fill_ballot(const struct election *self, size_t row, struct ica_support *support)
+{
+    const struct ica_name_scores *scores = &self->scores[row];
+    struct ballot *ballot = &self->ballots[row];
+    struct ica_top_k top = {ballot->choices, 0, MAX_CHOICES, sizeof(struct choice), best_first};
+    double themes[ICA_MAX_THEMES] = {0};
+    ica_theme_shares_add(self->tree, scores, themes);
+    ica_support_of_image(support, self->tree, scores);
+    for (size_t i = 0; i < support->n; i++) {
+        uint16_t index = support->names[i];
+        const struct ica_name *name = &self->tree->names[index];
+        bool is_true = (double)support->of[index] >= min_support(name, scores->is_estimate) &&
+                       themes[name->theme] >= MIN_THEME_SUPPORT &&
+                       (name->subject == ICA_NO_NAME ||
+                        (double)support->of[name->subject] >= MIN_SUBJECT_SUPPORT);
+        if (is_true && ica_may_name_group(self->tree, index)) {
+            const struct choice choice = {index,
+                                          (uint16_t)fminf(FULL_VOTE * support->of[index], MAX_VOTE),
+                                          support->of[index] / sqrtf(name->size)};
+            ica_top_k_offer(&top, &choice);
+        }
+    }
+    ica_top_k_sort(&top);
+    ballot->n = top.n;
+}
+
+/* File the image under the first open name on its ballot. */
+static void vote(const struct election *self, size_t row)
+{
+    const struct ballot *ballot = &self->ballots[row];
+    self->out[row] = ICA_NOISE;
+    for (size_t k = 0; k < ballot->n; k++) {
+        struct candidate *candidate = &self->candidates[ballot->choices[k].name];
+        if (!candidate->is_closed) {
+            self->out[row] = ballot->choices[k].name;
+            candidate->votes += ballot->choices[k].vote;
+            return;
+        }
+    }
+}
+
+/* The next name to close, or ICA_NO_NAME if all have enough votes. Narrow names go before broad
+ * ones, which may still get enough from them. */
+static uint16_t find_loser(const struct election *self)
+{
+    const struct ica_name_tree *tree = self->tree;
+    size_t least = TYPICAL_VOTE * ica_min_group_size(self->n);
+    uint16_t loser = ICA_NO_NAME;
+    size_t lowest = SIZE_MAX;
+    for (uint16_t i = 0; i < tree->n_everyday; i++) {
+        const struct candidate *candidate = &self->candidates[i];
+        size_t rank = tree->names[i].size * least + candidate->votes;
+        if (!candidate->is_closed && candidate->votes > 0 && candidate->votes < least &&
+            rank < lowest) {
+            loser = i;
+            lowest = rank;
+        }
+    }
+    return loser;
+}
+
+void ica_names_elect(const struct ica_name_tree *tree, const struct ica_name_scores scores[],
+                     const bool votes[], size_t n, int32_t out[], struct ica_scratch *scratch)
+{
+    struct ica_support support = ica_support_new(tree, scratch);
+    struct election self = {
+        tree, scores, n, .ballots = ica_scratch_array(scratch, n, sizeof *self.ballots),
+        .candidates = ica_scratch_array(scratch, tree->n_names, sizeof *self.candidates)};
+    self.out = out;
+    if (scratch->failed) {
+        return;
+    }
+    for (size_t row = 0; row < n; row++) {
+        if (votes[row]) {
+            fill_ballot(&self, row, &support);
+        }
+        vote(&self, row);
+    }
+    for (uint16_t loser; (loser = find_loser(&self)) != ICA_NO_NAME;) {
+        self.candidates[loser].is_closed = true;
+        for (size_t row = 0; row < n; row++) {
+            if (out[row] == loser) {
+                vote(&self, row);
+            }
+        }
+    }
+}
