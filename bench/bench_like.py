@@ -12,8 +12,9 @@ import pathlib
 import random
 import shutil
 import tempfile
+from statistics import fmean
 
-from bench_categories import Bench, class_of, report
+from bench_categories import class_of, cluster
 from measure import find_images
 
 N_UNRELATED = 100
@@ -36,12 +37,14 @@ def main() -> None:
     for folder in args.sets:
         images = find_images([folder])
         examples = draw_examples(images)
-        with tempfile.TemporaryDirectory() as work, tempfile.TemporaryDirectory() as like:
+        with tempfile.TemporaryDirectory() as like:
             for image in examples:
                 pathlib.Path(like, class_of(image)).mkdir(exist_ok=True)
                 shutil.copy(image, pathlib.Path(like, class_of(image)))
-            groups = Bench(args.program, args.store, work).groups(*(set(images) - examples), *unrelated, "--like", like)
-        report(folder, groups, sorted({class_of(image) for image in examples}))
+            groups = cluster(args.program, args.store, *(set(images) - examples), *unrelated, "--like", like)
+        accuracy = fmean(groups[image] == class_of(image) for image in set(images) - examples)
+        kept_out = f", {fmean(groups[image] == 'Other photos' for image in unrelated):.3f} kept out" if unrelated else ""
+        print(f"{folder}: accuracy {accuracy:.3f}{kept_out}", flush=True)
 
 
 if __name__ == "__main__":
