@@ -65,6 +65,19 @@ bool npy_read(struct npy *out, const char *path)
     return done;
 }
 
+FILE *npy_open_floats(struct npy *out, const char *path)
+{
+    char header[MAX_HEADER + 1];
+    *out = (struct npy){0};
+    FILE *file = fopen(path, "rb");
+    if (file &&
+        !(read_header(file, header) && read_shape(out, header) && strstr(header, "'<f4'"))) {
+        fclose(file);
+        return NULL;
+    }
+    return file;
+}
+
 float *npy_floats(const struct npy *npy)
 {
     size_t count = npy->n_rows * npy->n_columns;

@@ -9,6 +9,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <unistd.h>
 
 #include "adapters/describers/concepts/weight_table.h"
 #include "application/describing/describers.h"
@@ -25,11 +26,19 @@ static struct ica_settings settings;
 static struct ica_engine engine;
 static struct ica_weight_rows classifier;
 static struct ica_embedder siglip;
-static float *embeddings; /* of the current file */
+/* The current file is read row by row, so that the memory is that of the job alone. */
+static FILE *matrix;
+static long first_value;
 
-static const float *row_at(size_t row)
+/* Read `n` numbers of a row, from that column on. */
+static enum ica_status read_row(size_t row, size_t column, size_t n, float out[],
+                                struct ica_error *err)
 {
-    return embeddings + row * (classifier.dim + siglip.model.dim);
+    size_t at = (row * (classifier.dim + siglip.model.dim) + column) * sizeof *out;
+    return pread(fileno(matrix), out, n * sizeof *out, first_value + (off_t)at) ==
+                   (ssize_t)(n * sizeof *out)
+               ? ICA_OK
+               : ica_error_set(err, ICA_EFORMAT, "The embeddings end before row %zu.", row);
 }
 
 /* An image is a plain colour that encodes its row. */
@@ -48,14 +57,13 @@ static enum ica_status look_up(struct ica_embedder *self, size_t n,
                                struct ica_error *err)
 {
     (void)logits;
-    (void)err;
-    for (size_t i = 0; i < n; i++) {
+    enum ica_status status = ICA_OK;
+    for (size_t i = 0; i < n && !status; i++) {
         const uint8_t *rgb = images[i].samples;
-        memcpy(vectors + i * self->model.dim,
-               row_at((size_t)rgb[0] << 16 | (size_t)rgb[1] << 8 | rgb[2]) + classifier.dim,
-               self->model.dim * sizeof *vectors);
+        status = read_row((size_t)rgb[0] << 16 | (size_t)rgb[1] << 8 | rgb[2], classifier.dim,
+                          self->model.dim, vectors + i * self->model.dim, err);
     }
-    return ICA_OK;
+    return status;
 }
 
 static enum ica_status replace_siglip(struct ica_error *err)
@@ -81,7 +89,8 @@ static enum ica_status replace_siglip(struct ica_error *err)
     return status ? status : ica_memory_decoder_open(&engine.decoder, err);
 }
 
-static enum ica_status add_image(struct ica_run *run, size_t file, size_t row, const float logits[],
+static enum ica_status add_image(struct ica_run *run, size_t file, size_t row,
+                                 const float embedding[], const float logits[],
                                  struct ica_error *err)
 {
     const struct ica_model *model = &engine.embedder->model;
@@ -92,7 +101,7 @@ static enum ica_status add_image(struct ica_run *run, size_t file, size_t row, c
         return ica_error_nomem(err, "an image");
     }
     float *classes = image.numbers + model->dim;
-    memcpy(image.numbers, row_at(row), model->dim * sizeof *image.numbers);
+    memcpy(image.numbers, embedding, model->dim * sizeof *image.numbers);
     memcpy(classes, logits, classifier.n * sizeof *classes);
     ica_everyday_classes_add(&program.everyday, image.numbers, classes, classifier.n);
     ica_probabilities_from_logits(classes, model->n_classes);
@@ -104,15 +113,18 @@ static enum ica_status add_block(struct ica_run *run, size_t file, size_t first,
                                  struct ica_error *err)
 {
     struct ica_scratch scratch = {0};
-    const float *rows[BLOCK] = {0};
+    float **rows = ica_scratch_matrix(&scratch, n, classifier.dim);
     float **logits = ica_scratch_matrix(&scratch, n, classifier.n);
-    for (size_t i = 0; i < n; i++) {
-        rows[i] = row_at(first + i);
+    enum ica_status status = ICA_OK;
+    for (size_t i = 0; i < n && !scratch.failed && !status; i++) {
+        status = read_row(first + i, 0, classifier.dim, rows[i], err);
     }
-    ica_weight_rows_apply_block(&classifier, rows, n, logits, &scratch);
-    enum ica_status status = scratch.failed ? ica_error_nomem(err, "the classes") : ICA_OK;
-    for (size_t i = 0; i < n && !status; i++) {
-        status = add_image(run, file, first + i, logits[i], err);
+    if (!scratch.failed) {
+        ica_weight_rows_apply_block(&classifier, (const float *const *)rows, n, logits, &scratch);
+    }
+    status = scratch.failed ? ica_error_nomem(err, "the classes") : status;
+    for (size_t i = 0; i < n && !scratch.failed && !status; i++) {
+        status = add_image(run, file, first + i, rows[i], logits[i], err);
     }
     ica_scratch_clear(&scratch);
     return status;
@@ -153,17 +165,17 @@ static enum ica_status group_rows(size_t file, size_t n, struct ica_error *err)
 
 static enum ica_status group_file(size_t file, struct ica_error *err)
 {
-    struct npy matrix = {0};
-    bool fits = npy_read(&matrix, settings.paths[file]) &&
-                matrix.n_columns == classifier.dim + siglip.model.dim;
-    size_t n = matrix.n_rows;
-    embeddings = fits ? npy_floats(&matrix) : NULL;
-    npy_clear(&matrix);
+    struct npy shape = {0};
+    matrix = npy_open_floats(&shape, settings.paths[file]);
+    first_value = matrix ? ftell(matrix) : 0;
     enum ica_status status =
-        embeddings ? group_rows(file, n, err)
-                   : ica_error_set(err, ICA_EFORMAT, "%s lacks the embeddings of both models.",
-                                   settings.paths[file]);
-    free(embeddings);
+        matrix && shape.n_columns == classifier.dim + siglip.model.dim
+            ? group_rows(file, shape.n_rows, err)
+            : ica_error_set(err, ICA_EFORMAT, "%s lacks the embeddings of both models.",
+                            settings.paths[file]);
+    if (matrix) {
+        (void)fclose(matrix);
+    }
     return status;
 }
 
