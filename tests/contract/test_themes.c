@@ -617,8 +617,8 @@ static void test_distinct_kinds_are_not_merged_by_their_name(void **state)
     ica_visual_groups_clear(&visual);
 }
 
-/* Twelve pairs of lookalikes have one name, among people who look like nothing. */
-static void test_small_kinds_among_people_stay_out_of_the_election(void **state)
+/* Twelve pairs of lookalikes have one name, among images that look like nothing. */
+static void test_small_kinds_stay_out_of_the_election(void **state)
 {
     enum { N_PAIRED = 24, LOOKS = N_PAIRED / 2 + MAX_ROWS };
     static float looks[MAX_ROWS][LOOKS];
@@ -626,7 +626,6 @@ static void test_small_kinds_among_people_stay_out_of_the_election(void **state)
     add(MAX_ROWS, "flower", "");
     score();
     for (size_t row = 0; row < MAX_ROWS; row++) {
-        it.scores[row].shows_person = row >= N_PAIRED;
         looks[row][N_PAIRED / 2 + row] = 1;
         looks[row][row % N_PAIRED / 2] = row < N_PAIRED ? 2 : 0;
     }
@@ -642,6 +641,64 @@ static void test_small_kinds_among_people_stay_out_of_the_election(void **state)
         }
     }
     ica_visual_groups_clear(&visual);
+}
+
+/* Group and describe the current images, and copy each one's group. */
+static void group_and_describe(int32_t groups[MAX_ROWS], char texts[], size_t size)
+{
+    struct ica_features features = score();
+    struct ica_visual_groups visual = {0};
+    features.is_image_text = true;
+    assert_int_equal(ica_visual_groups_find(&features, ICA_WORK_ALONE, &visual, NULL), ICA_OK);
+    assert_int_equal(ica_broad_groups_find(&visual, tree, it.scores, it.theme_labels, NULL),
+                     ICA_OK);
+    memcpy(groups, visual.groups, it.n * sizeof *groups);
+    const struct ica_row_groups found =
+        ica_rows_divide(visual.all, visual.groups, visual.n_groups, &visual.memory);
+    it.n_clusters = 0;
+    for (size_t g = 0; g < found.n && it.n_clusters < MAX_CLUSTERS; g++) {
+        const struct ica_rows rows = found.items[g];
+        it.clusters[it.n_clusters] = (struct ica_cluster){
+            .members = rows.items, .n_members = rows.n, .medoid = rows.items[0]};
+        it.n_clusters += rows.n > 2;
+    }
+    (void)snprintf(texts, size, "%s", describe(ICA_LANGUAGE_EN));
+    ica_visual_groups_clear(&visual);
+}
+
+/* The photos are real, and mixed. Only the ranking of descriptions reads a name's reward. */
+static void test_another_ranking_of_names_moves_no_image(void **state)
+{
+    enum { DEFAULT_MODEL_DIM = 1280 };
+    int8_t levels[DEFAULT_MODEL_DIM + DIM];
+    int32_t groups[2][MAX_ROWS];
+    char texts[2][MAX_CLUSTERS * ICA_MAX_DESCRIPTION];
+    FILE *file = fopen(ICA_TEST_DATA "/main-job/mixed.i8", "rb");
+    (void)state;
+    assert_non_null(file);
+    for (; it.n < MAX_ROWS; it.n++) {
+        assert_int_equal(fread(levels, sizeof levels, 1, file), 1);
+        for (size_t k = 0; k < DIM; k++) {
+            it.vectors[it.n][k] = levels[DEFAULT_MODEL_DIM + k];
+        }
+    }
+    (void)fclose(file);
+    group_and_describe(groups[0], texts[0], sizeof texts[0]);
+
+    const struct ica_name_tree *shipped = tree;
+    static struct ica_name_tree reversed;
+    reversed = *tree;
+    reversed.names = test_calloc(tree->n_names, sizeof *reversed.names);
+    for (size_t i = 0; i < tree->n_names; i++) {
+        reversed.names[i] = tree->names[i];
+        reversed.names[i].reward = 1 / (1 + tree->names[i].reward * tree->names[i].reward);
+    }
+    tree = &reversed;
+    group_and_describe(groups[1], texts[1], sizeof texts[1]);
+    tree = shipped;
+    test_free(reversed.names);
+    assert_string_not_equal(texts[0], texts[1]);
+    assert_memory_equal(groups[0], groups[1], sizeof groups[0]);
 }
 
 int main(void)
@@ -677,7 +734,8 @@ int main(void)
         TEST(test_a_few_clear_photos_keep_their_name_in_a_small_theme),
         TEST(test_namesakes_take_the_words_that_their_members_share),
         TEST(test_distinct_kinds_are_not_merged_by_their_name),
-        TEST(test_small_kinds_among_people_stay_out_of_the_election),
+        TEST(test_another_ranking_of_names_moves_no_image),
+        TEST(test_small_kinds_stay_out_of_the_election),
     };
     return cmocka_run_group_tests(tests, read_tables, free_tables);
 }

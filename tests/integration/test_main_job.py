@@ -30,6 +30,7 @@ def load(name):
 
 
 GROCERIES, OBJECTS, MIXED = load("groceries"), load("objects67"), load("mixed")
+ACTIVITIES, CLOTHING = load("activities"), load("clothing")
 ALL = GROCERIES + OBJECTS
 
 
@@ -119,6 +120,40 @@ class MainJob(unittest.TestCase):
         sizes = collections.Counter(group.theme for group in groups)
         self.assertLessEqual(max(sizes.values()), 30)
         self.assertTrue([theme for theme in sizes if theme.startswith("Fruit") and ": " in theme], sizes)
+
+
+class PlainBaselines(unittest.TestCase):
+    def test_sorting_by_names_loses_little_to_the_tree_alone(self):
+        for photos in ACTIVITIES, ACTIVITIES[::2], CLOTHING, GROCERIES:
+            self.assertGreater(adjusted_rand_index(cluster(photos)), adjusted_rand_index(cluster(photos, "--themes", "off")) - 0.03)
+
+    def test_another_number_of_groups_is_another_cut_of_the_same_ones(self):
+        coarse, default, fine = (cluster(ACTIVITIES, *options) for options in (("--clusters", "8"), (), ("--granularity", "0.5")))
+        for parts, wholes in (default, coarse), (fine, default):
+            self.assertGreater(len(parts), len(wholes))
+            self.assertTrue(all(any(part.rows <= whole.rows for whole in wholes) for part in parts))
+        self.assertGreater(adjusted_rand_index(coarse), 0.45)
+
+    def test_colours_divide_the_groups_of_the_default(self):
+        """The colours are model-labelled."""
+        lines = (ROOT / "tests/data/descriptions/clothing-colours.tsv").read_text(encoding="utf-8").splitlines()
+        colours = dict(line.split("\t") for line in lines if not line.startswith("#"))
+        files = [f"{photo.file.parent.name}/{photo.file.name}" for photo in photo_sets.manifest("clothing")]
+        groups = cluster(CLOTHING, "--by", "subject,colour")
+        self.assertTrue(all(any(group.rows <= whole.rows for whole in cluster(CLOTHING)) for group in groups))
+        self.assertLessEqual({"black shoes", "blue dresses", "blue T-shirts"}, {group.name for group in groups})
+        n_right = sum(group.name.split()[0] in colours.get(files[int(row)], "").split("|") for group in groups for row in group.rows)
+        self.assertGreater(n_right / len(colours), 0.78)
+
+    def test_names_sort_very_unequal_classes_and_keep_out_unrelated_photos(self):
+        names = ["dress", "hat", "pants", "shirt", "shoes", "shorts", "skirt", "t-shirt"]
+        for largest in "t-shirt", "shoes", "dress":
+            photos = tuple(photo for row, photo in enumerate(CLOTHING) if photo[0] == largest or (row % 20 == 0 and photo[0] in names))
+            for unrelated in (), MIXED[::4]:
+                with self.subTest(largest, unrelated=len(unrelated)):
+                    pairs = [(kind, group.name) for group in cluster(photos + unrelated, "--into", ",".join(names)) for kind in group.kinds]
+                    self.assertGreater(sum(kind == name for kind, name in pairs) / len(photos), 0.88)
+                    self.assertLess(sum(kind not in names and name in names for kind, name in pairs), 3)
 
 
 class MixedPhotos(unittest.TestCase):

@@ -14,7 +14,7 @@ from unittest import mock
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[2] / "bench"))
 import photo_sets
 
-TRAINING_SETS = {"mixed", "concepts", "objects", "clothing", "things", "unlabelled"}
+TRAINING_SETS = {"activities", "mixed", "concepts", "objects", "clothing", "things", "unlabelled"}
 
 
 class Manifests(unittest.TestCase):
