@@ -338,20 +338,26 @@ struct ica_name_scores ica_name_scores_of_classes(const struct ica_scoring *scor
 
 /* An image's cosines with the tree's names and with the user's. */
 struct cosines {
-    const float *names;
+    const float *everyday;
+    const float *specific; /* only if SigLIP has seen it */
     const float *preferred;
 };
 
 EVERY_VECTOR_UNIT
-static void find_logits(const struct ica_name_columns *columns, const float cosines[],
+static void find_logits(const struct ica_name_columns *columns, struct cosines cosines,
                         double logits[], struct ica_name_scores *out)
 {
-    for (size_t i = 0; i < columns->n; i++) {
-        logits[i] = ICA_LOGIT_PER_COSINE * (double)(cosines[i] - columns->biases[i]);
+    size_t n_everyday = columns->tree->n_everyday;
+    for (size_t i = 0; i < n_everyday; i++) {
+        logits[i] = ICA_LOGIT_PER_COSINE * (double)(cosines.everyday[i] - columns->biases[i]);
+    }
+    for (size_t i = n_everyday; i < columns->n; i++) {
+        logits[i] =
+            ICA_LOGIT_PER_COSINE * (double)(cosines.specific[i - n_everyday] - columns->biases[i]);
     }
     double sum = 0;
     size_t n = 0;
-    for (size_t i = 0; i < columns->tree->n_everyday; i++) {
+    for (size_t i = 0; i < n_everyday; i++) {
         if (isfinite(logits[i])) {
             sum += logits[i];
             n++;
@@ -376,7 +382,7 @@ static void score_image(const struct job *job, size_t row, const float *embeddin
         return;
     }
     const struct ica_name_columns *columns = out->is_estimate ? &job->everyday : &job->shallow;
-    find_logits(columns, cosines.names, logits, out);
+    find_logits(columns, cosines, logits, out);
     double highest = -HUGE_VAL;
     for (size_t i = 0; i < columns->n && scoring->preferred.n > 0; i++) {
         highest = logits[i] > highest ? logits[i] : highest;
@@ -402,18 +408,27 @@ static void score_block(const struct job *job, size_t first, size_t n, const flo
 {
     size_t dim = job->scoring->tree->vocabulary->dim;
     size_t n_preferred = job->scoring->preferred.n;
-    size_t n_names = job->everyday.n;
+    size_t n_everyday = job->everyday.n;
+    size_t n_specific = job->shallow.n - n_everyday;
+    const float *const *siglip = job->scoring->siglip + first;
     const float *images[ICA_ESTIMATE_BLOCK] = {0};
+    const float *seen[ICA_ESTIMATE_BLOCK] = {0};
+    size_t n_seen = 0;
     for (size_t k = 0; k < n; k++) {
-        images[k] = embeddings + k * dim;
-        n_names = job->scoring->siglip[first + k] ? job->shallow.n : n_names;
+        images[k] = seen[n_seen] = embeddings + k * dim;
+        n_seen += siglip[k] != NULL;
     }
-    double *logits = ica_scratch_array(scratch, n_names, sizeof *logits);
-    const float *names = ica_products(images, n, job->shallow.embeddings, n_names, dim, scratch);
-    const float *preferred = ica_products(images, n, job->preferred, n_preferred, dim, scratch);
+    const float *const *names = job->shallow.embeddings;
+    double *logits = ica_scratch_array(scratch, job->shallow.n, sizeof *logits);
+    struct cosines cosines = {
+        .everyday = ica_products(images, n, names, n_everyday, dim, scratch),
+        .specific = ica_products(seen, n_seen, names + n_everyday, n_specific, dim, scratch),
+        .preferred = ica_products(images, n, job->preferred, n_preferred, dim, scratch)};
     for (size_t k = 0; k < n && !scratch->failed; k++) {
-        score_image(job, first + k, images[k],
-                    (struct cosines){names + k * n_names, preferred + k * n_preferred}, logits);
+        score_image(job, first + k, images[k], cosines, logits);
+        cosines.everyday += n_everyday;
+        cosines.specific += siglip[k] ? n_specific : 0;
+        cosines.preferred += n_preferred;
     }
 }
 
