@@ -64,7 +64,7 @@ SUITES = {
 }
 DEFAULT_SETS = ["six", "ten", "development", "one-subject", "people", "planted", "grid", "flickr8k", "uploads",
                 "mixed", "into", "colours"]
-INTO_SETS = [*SUITES["one-subject"], *SUITES["people"], *SUITES["six"], "cifar10", "charts", "jewellery", "flowers17",
+INTO_SETS = [*SUITES["one-subject"], *SUITES["people"], *SUITES["six"], "cifar10", "charts", "jewellery",
              "objects67", "groceries", "aerial", "clothing", "weather", "styles"]
 COLOUR_SETS = [("apparel", "subject,colour"), ("apparel", "colour"), ("garment-colours", "colour")]
 COLOURS = ["black", "white", "grey", "red", "orange", "yellow", "green", "blue", "purple", "pink", "brown"]

@@ -21,7 +21,8 @@
 
 /* These values were adjusted one by one to correct wrong results; no tool fits them. */
 #define ROUNDS         5
-#define TYPICAL_COSINE 0.3    /* a member's cosine to the mean of the others */
+#define TYPICAL_COSINE 0.3 /* a member's cosine to the mean of the others */
+#define MEMBER_PRIOR   0.8
 #define TYPICAL_LOGIT  (-4.0) /* an image's logit for the mean of all names */
 #define CENTRE_PRIOR   50 /* the centre of a small set is its subject, so it is shrunk to zero */
 /* A category's bar (the logit that an image needs to fit it) is BAR_SLOPE times the mean of its
@@ -34,7 +35,7 @@
 #define NEUTRAL_SUPPORT 0.06
 /* All bars follow the log of the share of other photos, between these shares. */
 #define OTHER_PRIOR 2.0
-#define FEW_OTHERS  0.05
+#define FEW_OTHERS  0.035
 #define MANY_OTHERS 0.5
 /* The weight of a colour's pixels. Estimated embeddings hardly know colours. */
 #define PIXEL_WEIGHT          1.0
@@ -243,12 +244,15 @@ static double support(const struct job *job, size_t row, size_t category)
     return covers ? SUPPORT_WEIGHT * (sqrt(sum) - sqrt(NEUTRAL_SUPPORT)) : 0;
 }
 
-/* An image's cosine to a category's other members, from its product with their sum. The 1 discounts
- * a tiny category. */
+/* An image's cosine to a category's other members, from its product with their sum. The 1 stands
+ * for one more member. Each of the user's names gets one that resembles the image, or a large class
+ * would swallow the small ones beside it. */
 static double cosine_to_members(const struct job *job, size_t row, size_t category, double product)
 {
     double own = job->labels[row] == (int32_t)category;
-    return (product - own) / sqrt(job->tallies[category].square + own * (1 - 2 * product) + 1);
+    double prior = job->has_own_names && category != ICA_OTHER_CATEGORY ? MEMBER_PRIOR : 0;
+    return (product - own + prior) /
+           sqrt(job->tallies[category].square + own * (1 - 2 * product) + 1);
 }
 
 /* Replace a row's products with the categories' sums by its scores for them. */
