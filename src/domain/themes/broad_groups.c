@@ -3,7 +3,7 @@
  *
  *   elect  Such loose groups dissolve, and their images elect names (election.h).
  *   join   A stray, which is a single image or a loose pair, joins a group whose subject it shows.
- *          So does a twin of that group.
+ *          So does a twin of that group, unless it is a kind of its own.
  *   rise   The other strays try ever broader subjects until they have company: dogs, pets, animals.
  *
  * Only the images' links and cosines decide what is loose, and never what they show. How loose is
@@ -22,7 +22,8 @@
 /* Mean cosines within a group: */
 #define RELATED_COSINE 0.3  /* the tree joins nothing below it */
 #define LOOSE_COSINE   0.45 /* a small group below it has met by chance */
-#define KIND_COSINE    0.65 /* few groups of snapshots reach it */
+#define TIGHT_COSINE   0.62 /* a small group above it is a kind */
+#define KIND_COSINE    0.7  /* so is a larger one; few groups of snapshots reach it */
 #define SHOT_COSINE    0.8  /* shots of one thing */
 #define HOST_RATIO     0.45 /* a stray's cosine with a group, relative to those within it */
 #define HEAP_RATIO     0.4  /* the cohesion of an elected group, relative to that of the tree's */
@@ -30,7 +31,6 @@
 #define TWIN_LINKS       0.2
 #define MIXED_TWIN_LINKS 0.1
 /* An image's support for a subject: */
-#define SURE_SUPPORT   0.6
 #define PAIR_SUPPORT   0.4
 #define LIKELY_SUPPORT 0.28
 /* Shares of the set: */
@@ -40,7 +40,6 @@
 
 #define MIXED_VARIETY 0.5 /* a more varied set gets coarser groups by subjects, not by looks */
 #define COSINE_WEIGHT 5   /* relative to support */
-#define ODD_IMAGES    2   /* any set may have this many without being mixed */
 #define COMPANY       3
 #define SMALL_GROUP   7
 
@@ -102,10 +101,17 @@ static struct demands demands_among(size_t n_images)
                             blend(among_few.support, among_many.support, share)};
 }
 
-/* Whether the group is less cohesive than `cosine`, which applies in full only to mixed photos. */
-static bool is_looser(const struct sorter *self, const struct group *group, double cosine)
+/* A tight group is a kind, even if it is too small or too close to others to be clear. */
+static bool is_kind(const struct group *group)
 {
-    return !group->is_clear && group->cohesion < blend(RELATED_COSINE, cosine, self->variety);
+    return group->is_clear ||
+           group->cohesion >= (group->rows.n <= SMALL_GROUP ? TIGHT_COSINE : KIND_COSINE);
+}
+
+/* The more varied the set, the more cohesion a small group needs to be left alone. */
+static bool is_weak(const struct sorter *self, const struct group *group)
+{
+    return !group->is_clear && group->cohesion < blend(RELATED_COSINE, TIGHT_COSINE, self->variety);
 }
 
 static struct group measure(struct sorter *self, struct ica_rows rows)
@@ -125,7 +131,7 @@ static struct group measure(struct sorter *self, struct ica_rows rows)
         group.is_clear |= self->visual->borders[rows.items[i]].is_clear;
     }
     group.cohesion = n > 1 && group.mean ? (n * cosine_of(self, &group, &group) - 1) / (n - 1) : 0;
-    group.is_stray = n < COMPANY && is_looser(self, &group, SHOT_COSINE);
+    group.is_stray = n < COMPANY && is_weak(self, &group);
     return group;
 }
 
@@ -182,17 +188,10 @@ static double fit_of(const struct sorter *self, double support, double cosine)
 
 /* ---- Elect ---- */
 
-/* A tight group is a kind, even if it is too small to be clear. */
-static bool is_kind(const struct group *group)
-{
-    return group->is_clear || group->cohesion >= KIND_COSINE;
-}
-
 /* `unclear` is 1 or more if most of the set is outside such kinds. */
-static bool is_loose(const struct sorter *self, const struct group *group, double unclear)
+static bool is_loose(const struct group *group, double unclear)
 {
-    return (group->rows.n <= SMALL_GROUP && is_looser(self, group, LOOSE_COSINE)) ||
-           (!is_kind(group) && group->cohesion < blend(RELATED_COSINE, SHOT_COSINE, unclear));
+    return !is_kind(group) && group->cohesion < blend(RELATED_COSINE, SHOT_COSINE, unclear);
 }
 
 /* What the election would make of the images. */
@@ -253,7 +252,7 @@ static void dissolve(const struct sorter *self, struct ica_rows rows, const int3
 
 static void elect(struct sorter *self)
 {
-    double alone = -ODD_IMAGES / (double)self->originals.n;
+    double alone = 0;
     double outside = 0;
     list_groups(self);
     for (const struct group *group = self->groups; group < self->groups + self->n_groups; group++) {
@@ -262,11 +261,11 @@ static void elect(struct sorter *self)
         outside += is_kind(group) ? 0 : share;
     }
     double unclear = pow(outside / UNCLEAR_SHARE, 2);
-    self->variety = fmax(0, alone) / MIXED_SHARE + unclear;
+    self->variety = alone / MIXED_SHARE + unclear;
     bool *votes = ica_scratch_array(&self->scratch, self->visual->all.n, sizeof *votes);
     for (size_t g = 0; g < self->n_groups && votes; g++) {
         for (size_t i = 0; i < self->groups[g].rows.n; i++) {
-            votes[self->groups[g].rows.items[i]] = is_loose(self, &self->groups[g], unclear);
+            votes[self->groups[g].rows.items[i]] = is_loose(&self->groups[g], unclear);
         }
     }
     const struct outcome outcome = hold_election(self, votes);
@@ -293,7 +292,7 @@ static bool are_twins(const struct sorter *self, const struct group *group,
 {
     const struct ica_visual_groups *visual = self->visual;
     const struct ica_group_border *border = &visual->borders[group->rows.items[0]];
-    return group->subject == host->subject && !is_broad(self, group->subject) &&
+    return !is_kind(group) && group->subject == host->subject && !is_broad(self, group->subject) &&
            visual->groups[border->neighbour] == visual->groups[host->rows.items[0]] &&
            border->share >= blend(TWIN_LINKS, MIXED_TWIN_LINKS, self->variety);
 }
@@ -319,8 +318,7 @@ static const struct group *find_host(const struct sorter *self, const struct gro
     return best;
 }
 
-/* Until the strays `have_risen`, a broad group takes none: they may yet find narrower company. */
-static void join(struct sorter *self, bool have_risen)
+static void join(struct sorter *self)
 {
     list_groups(self);
     for (size_t g = 0; g < self->n_groups; g++) {
@@ -335,9 +333,8 @@ static void join(struct sorter *self, bool have_risen)
         const struct group *host = find_host(self, group);
         if (host) {
             put_with(self, group->rows, host->rows.items[0]);
-        } else if (group->subject != ICA_NO_NAME) {
-            group->is_host = have_risen || !is_broad(self, group->subject);
         }
+        group->is_host = !host && group->subject != ICA_NO_NAME;
     }
 }
 
@@ -373,7 +370,7 @@ static size_t list_claims(struct sorter *self, struct pass pass, struct claim ou
     size_t n = 0;
     for (size_t g = 0; g < self->n_groups; g++) {
         struct group *group = &self->groups[g];
-        bool is_small = group->rows.n <= SMALL_GROUP && is_looser(self, group, KIND_COSINE);
+        bool is_small = group->rows.n <= SMALL_GROUP && is_weak(self, group);
         if (!group->is_stray && !(pass.broadens && is_small)) {
             continue;
         }
@@ -500,15 +497,12 @@ enum ica_status ica_broad_groups_find(struct ica_visual_groups *visual,
     }
     visual->n_groups += ica_theme_label_count(tree);
     self.demands = demands_among(self.originals.n);
-    size_t quorum = (size_t)fmax(COMPANY, (double)ica_min_group_size(self.originals.n) - 1);
     elect(&self);
-    join(&self, false);
-    rise(&self, (struct pass){SURE_SUPPORT, quorum, false});
+    join(&self);
     rise(&self, (struct pass){LIKELY_SUPPORT, COMPANY, false});
-    join(&self, true);
     rise(&self, (struct pass){PAIR_SUPPORT, 2, false});
     rise(&self, (struct pass){LIKELY_SUPPORT, COMPANY, true});
-    join(&self, true);
+    join(&self);
     for (size_t row = 0; row < visual->all.n; row++) {
         put_with(&self, (struct ica_rows){&row, 1}, visual->originals[row]);
     }

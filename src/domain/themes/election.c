@@ -14,13 +14,11 @@
 
 #define MAX_CHOICES 8
 /* The support that a name needs; see min_support(). */
-#define MIN_SUPPORT            0.09
-#define MIN_ESTIMATE_SUPPORT   0.22
-#define MIN_PARTICULAR_SUPPORT 0.4
-#define BREADTH_SUPPORT        0.04
-#define AMPLE_SUPPORT          0.55
-#define MIN_SUBJECT_SUPPORT    0.42 /* "children on the beach" must show children */
-#define MIN_THEME_SUPPORT      0.2
+#define MIN_SUPPORT          0.09
+#define MIN_ESTIMATE_SUPPORT 0.22
+#define BREADTH_SUPPORT      0.04
+#define AMPLE_SUPPORT        0.55
+#define MIN_THEME_SUPPORT    0.2
 /* A vote weighs as much as its support, so a few clear images make a group as well as many faint
  * ones. Weights are integers, so that their sums are the same in any order. */
 #define FULL_VOTE    1000
@@ -52,17 +50,11 @@ struct election {
     struct candidate *candidates; /* per name */
 };
 
-/* A very particular name ("salt flats") attracts its lookalikes. Estimated embeddings recognise
- * settings well, and other things less well. A broad name collects
+/* Estimated embeddings recognise settings well, and other things less well. A broad name collects
  * stray evidence from all the names below it, and so needs more. */
 static double min_support(const struct ica_name *name, bool is_estimate)
 {
-    double least = MIN_SUPPORT;
-    if (name->is_variety || (name->level == ICA_CONCEPT_FINE && name->size == 1)) {
-        least = MIN_PARTICULAR_SUPPORT;
-    } else if (is_estimate && !name->is_obvious) {
-        least = MIN_ESTIMATE_SUPPORT;
-    }
+    double least = is_estimate && !name->is_obvious ? MIN_ESTIMATE_SUPPORT : MIN_SUPPORT;
     return fmin(AMPLE_SUPPORT, least + BREADTH_SUPPORT * (sqrt(name->size) - 1));
 }
 
@@ -85,9 +77,7 @@ static void fill_ballot(const struct election *self, size_t row, struct ica_supp
         uint16_t index = support->names[i];
         const struct ica_name *name = &self->tree->names[index];
         bool is_true = (double)support->of[index] >= min_support(name, scores->is_estimate) &&
-                       themes[name->theme] >= MIN_THEME_SUPPORT &&
-                       (name->subject == ICA_NO_NAME ||
-                        (double)support->of[name->subject] >= MIN_SUBJECT_SUPPORT);
+                       themes[name->theme] >= MIN_THEME_SUPPORT;
         if (is_true && ica_may_name_group(self->tree, index)) {
             const struct choice choice = {index,
                                           (uint16_t)fminf(FULL_VOTE * support->of[index], MAX_VOTE),

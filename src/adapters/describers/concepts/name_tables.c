@@ -183,8 +183,8 @@ static void mark_kinds(struct ica_name_tree *tree)
         name->is_clothing = !name->is_person && ica_name_implies(name, clothing);
         name->is_animal = ica_name_implies(name, animal);
         name->is_pet = ica_name_implies(name, pet);
-        name->is_variety = is_variety(tree, name, food);
-        name->rarity = name->level == ICA_CONCEPT_BREED ? ICA_MAX_RARITY : name->is_variety;
+        name->rarity =
+            name->level == ICA_CONCEPT_BREED ? ICA_MAX_RARITY : is_variety(tree, name, food);
         name->is_natural =
             name->is_animal || ica_name_implies(name, plant) || ica_name_implies(name, food);
         /* Jewellery has names of its own for gold and silver. */

@@ -69,7 +69,6 @@ struct ica_name {
     bool is_pet;
     bool is_obvious;   /* a scene that fills the picture, so estimated embeddings can detect it */
     bool is_plural;    /* a scene without a singular: "dogs playing together" */
-    bool is_variety;   /* a breed, dish or the like, which is easily taken for another */
     bool is_natural;   /* a plant, animal or food, whose kind mostly implies its colour */
     bool has_colour;   /* people would name its colour */
     bool has_material; /* people would name its material or pattern */
