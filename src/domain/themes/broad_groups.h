@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Finds company for the images that have no close group, under as narrow a name as the set allows.
+/* Finds company for the images that have no clear group, under as narrow a name as the set allows.
  */
 #ifndef ICA_DOMAIN_THEMES_BROAD_GROUPS_H
 #define ICA_DOMAIN_THEMES_BROAD_GROUPS_H
