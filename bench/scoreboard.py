@@ -315,7 +315,7 @@ def sort_into(args: argparse.Namespace, sets: list[list[Item]], names: list[str]
     for items, groups in zip(sets, run(args.bin, sets, args.effort[0], "--into", "\n".join(names)), strict=True):
         pairs = [(items[row].kind, group.name) for group in groups for row in group.rows]
         scores.append((float(np.mean([kind == name for kind, name in pairs if kind in names])),
-                       float(np.mean([name == OTHER for kind, name in pairs if kind not in names] or [0]))))
+                       float(np.mean([name == OTHER for kind, name in pairs if kind not in names] or [False]))))
     return scores
 
 
@@ -347,7 +347,8 @@ def print_colours(args: argparse.Namespace) -> None:
     print("| `--by` | ARI | the default's groups, and the nearest colour with their name |")
     table = {}
     for name, aspects in COLOUR_SETS:
-        items, plain = load(args.bin, name), {}
+        items = load(args.bin, name)
+        plain: dict[int, int] = {}
         truth = [item.kind if "subject" in aspects else item.kind.split("_")[0] for item in items]
         for number, group in enumerate(run(args.bin, [items], args.effort[0])[0]):
             colours = nearest_phrases([items[row] for row in group.rows], [f"{word} {group.name}" for word in COLOURS])

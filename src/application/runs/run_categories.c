@@ -49,6 +49,7 @@ static bool has_subjects(const struct job *job)
 static void add_level(struct job *job, const struct ica_categories *categories)
 {
     struct ica_scratch *scratch = &job->images->scores.scratch;
+    assert(job->n_levels < ICA_MAX_CATEGORY_LEVELS);
     job->levels[job->n_levels++] =
         (struct level){categories, ica_scratch_array(scratch, job->n, sizeof(int32_t)),
                        ica_scratch_array(scratch, job->n, sizeof(float)), categories->n};
