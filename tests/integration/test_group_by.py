@@ -71,7 +71,7 @@ class GroupBy(unittest.TestCase):
         self.assertEqual(notices("clocks, zebras", "-f", "csv", "-q"), "")
 
     def test_names_that_do_not_tell_the_images_apart_are_called_poor(self):
-        self.assertIn("The names fit these images poorly", self.result("--into", "lamps, jars")["reason"])
+        self.assertIn("The names fit these images poorly", self.result("--into", "lamps, toys, tools, bottles")["reason"])
         self.assertNotIn("poorly", self.result("--into", "mugs, clocks, zebras")["reason"])
 
     def test_a_name_may_have_alternatives(self):

@@ -35,7 +35,7 @@
 #define NEUTRAL_SUPPORT 0.06
 /* All bars follow the log of the share of other photos, between these shares. */
 #define OTHER_PRIOR 2.0
-#define FEW_OTHERS  0.035
+#define FEW_OTHERS  0.05
 #define MANY_OTHERS 0.5
 /* The weight of a colour's pixels. Estimated embeddings hardly know colours. */
 #define PIXEL_WEIGHT          1.0
