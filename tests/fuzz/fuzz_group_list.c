@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Fuzz target: imported group lists, as tables or JSON. Each imported image has a path, and a
+/* Fuzz target: imported group lists, as tables or JSON. Each row has a path or says why not, and a
  * rejected list has an error message. */
 #include "adapters/metadata/group_list/group_list.h"
 #include "base/text_file.h"
@@ -10,7 +10,8 @@ static enum ica_status visit(void *context, const struct ica_listed_image *image
 {
     (void)context;
     (void)err;
-    ica_fuzz_check(image->path && *image->path && image->group && image->name);
+    ica_fuzz_check(image->path && image->group && image->name);
+    ica_fuzz_check(*image->path || image->gap == ICA_GAP_PATH || image->gap == ICA_GAP_FURTHER);
     return ICA_OK;
 }
 

@@ -23,4 +23,5 @@ else
     # Mutations start only from inputs that libFuzzer keeps, and the sample's build shows it too little to choose by.
     set -- -seed=1 "-runs=$(($(find "$corpus" "$@" -type f | wc -l) + 2000))" -keep_seed=1 "$corpus" "$@"
 fi
-exec "$program" "-max_len=$max_len" -timeout=60 -print_final_stats=1 "-artifact_prefix=$corpus-" "$@"
+# libFuzzer reports a crash with the exit code 77, which ctest takes for a skip.
+exec "$program" "-max_len=$max_len" -timeout=60 -error_exitcode=1 -print_final_stats=1 "-artifact_prefix=$corpus-" "$@"
