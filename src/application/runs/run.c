@@ -15,7 +15,7 @@
 #include "domain/stages.h"
 
 #define POLL_MS          100 /* how often a waiting run looks at its monitor */
-#define FILES_PER_WORKER 2   /* that wait, unless their bytes are counted instead */
+#define FILES_PER_WORKER 2   /* how many files may wait, unless their bytes are counted */
 /* What grouping needs beside the large arrays: docs/scale.md. */
 #define BYTES_PER_IMAGE 7000
 
@@ -257,7 +257,7 @@ enum ica_status ica_run_add_cached(struct ica_run *run, const char *name, size_t
         return ICA_OK;
     }
     if (ica_wants_thumbnails(&run->context)) {
-        return ICA_OK; /* that is left to do */
+        return ICA_OK; /* the thumbnail still needs the file */
     }
     *known = true;
     enum ica_status status = append_done(run, name, name_size, &item, err);

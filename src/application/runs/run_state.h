@@ -27,7 +27,7 @@ struct ica_run {
     struct ica_run_item **items;
     size_t n_items;
     size_t capacity;
-    size_t n_visited; /* of them; those are freed */
+    size_t n_visited; /* the first items, which the caller has seen and the run has freed */
     struct ica_run_vectors vectors;
     /* Of the file that comes next */
     struct ica_feature_key next_key;   /* "" if nothing is to be remembered */
