@@ -176,9 +176,8 @@ static enum ica_status preview(const struct ica_run *run, struct ica_embedded_im
 /* Name the settled groups. Once SigLIP has helped to find them, the cascade has nothing to add that
  * a preview would be worth. */
 static enum ica_status name_groups(const struct ica_run *run, struct ica_embedded_images *images,
-                                   const struct ica_group_origin *origin,
-
-                                   struct ica_result *result, struct ica_error *err)
+                                   const struct ica_group_origin *origin, struct ica_result *result,
+                                   struct ica_error *err)
 {
     struct ica_describer *describer = images->describer;
     bool is_cascade = describer && strcmp(describer->ops->name, ICA_CASCADE_DESCRIBER) == 0;
