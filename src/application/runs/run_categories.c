@@ -88,6 +88,9 @@ static enum ica_status embed_coloured_nouns(struct job *job, const struct ica_ca
         if (noun != ICA_NO_NAME && !embedded[noun]) {
             status = ica_coloured_noun_embed(colours, scores->engine, noun, scores->work.monitor,
                                              &scores->scratch, &embedded[noun], err);
+            if (!embedded[noun]) { /* the text encoder is missing, or has failed */
+                break;
+            }
         }
         for (size_t m = 0; m < group->n_members && noun != ICA_NO_NAME; m++) {
             job->coloured_nouns[group->members[m]] = embedded[noun];

@@ -23,7 +23,6 @@
 #define RELATED_COSINE 0.3  /* the tree joins nothing below it */
 #define LOOSE_COSINE   0.45 /* a small group below it has met by chance */
 #define TIGHT_COSINE   0.62 /* a small group above it is a kind */
-#define KIND_COSINE    0.7  /* so is a larger one; few groups of snapshots reach it */
 #define SHOT_COSINE    0.8  /* shots of one thing */
 #define HOST_RATIO     0.45 /* a stray's cosine with a group, relative to those within it */
 #define HEAP_RATIO     0.4  /* the cohesion of an elected group, relative to that of the tree's */
@@ -101,11 +100,10 @@ static struct demands demands_among(size_t n_images)
                             blend(among_few.support, among_many.support, share)};
 }
 
-/* A tight group is a kind, even if it is too small or too close to others to be clear. */
+/* A tight group is a kind, even if it is too small to be clear. */
 static bool is_kind(const struct group *group)
 {
-    return group->is_clear ||
-           group->cohesion >= (group->rows.n <= SMALL_GROUP ? TIGHT_COSINE : KIND_COSINE);
+    return group->is_clear || (group->rows.n <= SMALL_GROUP && group->cohesion >= TIGHT_COSINE);
 }
 
 /* The more varied the set, the more cohesion a small group needs to be left alone. */

@@ -16,8 +16,6 @@
 /* The support that a name needs; see min_support(). */
 #define MIN_SUPPORT          0.09
 #define MIN_ESTIMATE_SUPPORT 0.22
-#define BREADTH_SUPPORT      0.04
-#define AMPLE_SUPPORT        0.55
 #define MIN_THEME_SUPPORT    0.2
 /* A vote weighs as much as its support, so a few clear images make a group as well as many faint
  * ones. Weights are integers, so that their sums are the same in any order. */
@@ -50,12 +48,10 @@ struct election {
     struct candidate *candidates; /* per name */
 };
 
-/* Estimated embeddings recognise settings well, and other things less well. A broad name collects
- * stray evidence from all the names below it, and so needs more. */
+/* Estimated embeddings recognise settings well, and other things less well. */
 static double min_support(const struct ica_name *name, bool is_estimate)
 {
-    double least = is_estimate && !name->is_obvious ? MIN_ESTIMATE_SUPPORT : MIN_SUPPORT;
-    return fmin(AMPLE_SUPPORT, least + BREADTH_SUPPORT * (sqrt(name->size) - 1));
+    return is_estimate && !name->is_obvious ? MIN_ESTIMATE_SUPPORT : MIN_SUPPORT;
 }
 
 static int best_first(const void *left, const void *right)

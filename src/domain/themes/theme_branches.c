@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Cuts the tree above the groups per branch. A branch grows while one theme of the vocabulary is
- * true of all its groups and their list is short, and that theme heads it. Branches with the same
+/* Cuts the tree above the groups per branch. A branch grows while its groups have one theme and
+ * their list is short, and that theme heads it. Branches with the same
  * heading are listed together, unless that is too long a list; then their largest groups tell them
  * apart. A cut at one height would put chairs with motorbikes, which have no true heading. */
 #include "domain/themes/theme_branches.h"
@@ -55,25 +55,9 @@ static uint16_t own_theme(const struct cut *self, size_t c)
                : theme;
 }
 
-/* The narrowest theme above both, or ICA_NO_THEME. A broader theme has a lower number. */
-static uint16_t common_theme(const struct ica_name_tree *tree, uint16_t a, uint16_t b)
-{
-    while (a != b && a != ICA_NO_THEME && b != ICA_NO_THEME) {
-        uint16_t *narrower = a > b ? &a : &b;
-        *narrower = tree->themes[*narrower].broader;
-    }
-    return a == b ? a : ICA_NO_THEME;
-}
-
 static size_t count_groups(const struct cut *self, size_t c)
 {
     return self->branches.sizes[ica_disjoint_sets_root(&self->branches, c)];
-}
-
-/* Only a lone group gives up its theme for a broader one, or "Furniture" would end in "Objects". */
-static bool may_head(const struct cut *self, uint16_t theme, size_t c)
-{
-    return theme == *theme_of(self, c) || (theme != ICA_NO_THEME && count_groups(self, c) == 1);
 }
 
 /* Join the branches of two clusters if they may be one, and return a cluster of the larger. So a
@@ -82,11 +66,8 @@ static size_t join_branches(struct cut *self, size_t a, size_t b, double most_gr
 {
     size_t n_a = count_groups(self, a);
     size_t n_b = count_groups(self, b);
-    uint16_t common = common_theme(self->evidence->tree, *theme_of(self, a), *theme_of(self, b));
-    bool shares_theme = may_head(self, common, a) && may_head(self, common, b);
-    if (shares_theme && (double)(n_a + n_b) <= most_groups) {
+    if (*theme_of(self, a) == *theme_of(self, b) && (double)(n_a + n_b) <= most_groups) {
         (void)ica_disjoint_sets_join(&self->branches, a, b);
-        *theme_of(self, a) = common;
     }
     return n_a >= n_b ? a : b;
 }
