@@ -6,8 +6,8 @@ usage: scoreboard.py BIN [SET ...] [--effort LEVEL ...] [--no-peers] [--sheets F
 
 BIN has image-cluster-ai, which embeds each set once, and group_embeddings of the debug build.
 A cell is the score, the number of groups, the share of images whose group's name points to
-their class, in brackets the same for the word nearest to each group's mean embedding, and the
-share under a number or another empty name.
+their class, in brackets the same for the word nearest to each group's mean embedding, the
+share under a number or another empty name, and the share in groups that differ only by a number.
 The score is the adjusted Rand index; for a single kind, or kinds among unrelated
 photos, it is the mean F1 of each kind's best group. "Tree" is the first effort with --themes off.
 The peers get SigLIP's embeddings. No method is given the number of classes.
@@ -261,6 +261,11 @@ def empty_share(groups: list[Group]) -> float:
     return float(np.mean([group.has_empty_name for group in groups for _ in group.rows]))
 
 
+def namesake_share(groups: list[Group]) -> float:
+    counts = collections.Counter(group.name for group in groups)
+    return float(np.mean([counts[group.name] > 1 for group in groups for _ in group.rows]))
+
+
 def draw_sheet(items: list[Item], groups: list[Group], file: pathlib.Path) -> None:
     sheet = Image.new("RGB", (COLUMNS * CELL, len(groups) * (TITLE + CELL)), "white")
     for line, (name, rows, _) in enumerate(groups):
@@ -275,8 +280,8 @@ def draw_sheet(items: list[Item], groups: list[Group], file: pathlib.Path) -> No
 
 
 def print_row(name: str, cells: Matrix) -> None:
-    texts = (f"{value:.3f} ({count:.0f})" + (f" {named:.0%} [{nearest:.0%}] {empty:.0%}" if named or nearest else "")
-             for value, count, named, nearest, empty in cells)
+    texts = (f"{value:.3f} ({count:.0f})" + (f" {named:.0%} [{nearest:.0%}] {empty:.0%} {same:.0%}" if named or nearest else "")
+             for value, count, named, nearest, empty, same in cells)
     print(f"| {name} | {' | '.join(texts)} |", flush=True)
 
 
@@ -295,7 +300,7 @@ def print_suite(args: argparse.Namespace, suite: str) -> None:
     table = {}
     for (name, items), partitions in zip(sets.items(), zip(*results, strict=True), strict=True):
         table[name] = np.array([(score(items, groups), len(groups), named_share(items, groups),
-                                 named_share(items, nearest_words(items, groups)), empty_share(groups))
+                                 named_share(items, nearest_words(items, groups)), empty_share(groups), namesake_share(groups))
                                 for groups in partitions])
         if args.sheets:
             draw_sheet(items, partitions[0], args.sheets / f"{name}.png")
@@ -423,7 +428,7 @@ def main() -> None:
                         default=["Leiden", "Ward"])
     parser.add_argument("--sheets", type=pathlib.Path, metavar="FOLDER")
     args = parser.parse_args()
-    print(f"| score (groups) named [nearest word] empty | {' | '.join([*args.effort, 'tree', *args.peers])} |")
+    print(f"| score (groups) named [nearest word] empty namesakes | {' | '.join([*args.effort, 'tree', *args.peers])} |")
     for suite in args.sets:
         if suite == "flickr8k":
             print_library(args)

@@ -66,6 +66,9 @@ struct ica_describer_ops {
     /* Whether it writes English captions, which another describer can check. */
     bool writes_captions;
 
+    /* Whether these are short phrases, which SigLIP ranks against the default's if it can. */
+    bool proposes_phrases;
+
     /* Fill `out`, one description per cluster of the request, in their order; it comes in all zero.
      * A describer that needs pixels may leave a cluster's text empty and give the reason in its
      * note; a fallback then describes the cluster. The fallback also takes over if a text-encoder

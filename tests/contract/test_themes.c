@@ -210,12 +210,14 @@ static void test_people_are_not_listed_beside_animals(void **state)
     assert_string_equal(describe(ICA_LANGUAGE_EN), "unnamed group");
 }
 
-static void test_the_first_attributes_are_the_colours_of_pixels(void **state)
+static void test_each_colour_has_its_embedding(void **state)
 {
     (void)state;
     for (size_t i = 0; i < ICA_COLOUR_COUNT; i++) {
-        assert_string_equal(tree->attributes[i].words[ICA_LANGUAGE_EN],
-                            tree->wordings[ICA_LANGUAGE_EN].colours[i].masculine);
+        const struct ica_colour_shares no_pixels = {0};
+        assert_int_equal(
+            ica_subject_colours_find(tree, tree->colour_embeddings + i * DIM, &no_pixels).clear,
+            1 << i);
     }
 }
 
@@ -711,7 +713,7 @@ int main(void)
         TEST(test_an_untranslated_name_stands_beside_its_parent),
         TEST(test_a_preferred_name_is_used_only_where_it_fits),
         TEST(test_people_are_not_listed_beside_animals),
-        TEST(test_the_first_attributes_are_the_colours_of_pixels),
+        TEST(test_each_colour_has_its_embedding),
         TEST(test_clothes_have_colours_and_cattle_do_not),
         TEST(test_people_get_no_colour_and_no_guess_at_who_they_are),
         TEST(test_a_person_with_an_animal_or_an_object_is_neither),

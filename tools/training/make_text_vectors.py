@@ -21,7 +21,7 @@ import vocabulary
 from vocabulary import Matrix, text_key
 
 CONTEXT = 64
-# An attribute's prompt is averaged over these, so that it stands for no one kind of thing.
+# A colour's prompt is averaged over these, so that it stands for no one kind of thing.
 NOUNS = ("thing", "shirt", "shoe", "bag", "chair", "car", "flower", "bird")
 
 

@@ -62,10 +62,20 @@ def narrow_names(file: str) -> dict[str, str]:
     return {row[0]: name_prompt(row[0], row[4]) for row in table(file, 5)}
 
 
+def facet_prompts() -> list[str]:
+    """Those of each facet's noun and details, as in src/adapters/describers/concepts/facet_table.c."""
+    phrases, noun = set(), ""
+    for english, *_, last in table("attributes.tsv", 5):
+        noun = last if english == "facet" else noun
+        if noun and "{" not in english:
+            phrases.add(noun if english == "facet" else english.removeprefix("-").replace("_", noun))
+    return sorted(f"a photo of a {phrase}" for phrase in phrases)
+
+
 def prompts_by_file() -> list[list[str]]:
     """The first file has all that a run without SigLIP needs."""
-    first = {entry.prompt for entry in entries()} | {row[4] for row in table("attributes.tsv", 5)}
-    tables = [list(narrow_names(file).values()) for file in NARROW_TABLES]
+    first = {entry.prompt for entry in entries()} | {row[4] for row in table("attributes.tsv", 5) if row[3] == "colour"}
+    tables = [*(list(narrow_names(file).values()) for file in NARROW_TABLES), facet_prompts()]
     return [sorted({*first, *scene_prompts(), *aspect_prompts()} - {""}),
             *(prompts[start:start + FILE_ROWS] for prompts in tables for start in range(0, len(prompts), FILE_ROWS))]
 

@@ -347,6 +347,7 @@ enum ica_status ica_caption_describer_open(struct ica_describer **out,
         .name = captioner->ops->name,
         .looks_at_pictures = true,
         .writes_captions = true,
+        .proposes_phrases = options->shared_phrase,
         .describe = describe,
         .destroy = destroy,
     };

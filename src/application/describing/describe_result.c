@@ -244,6 +244,7 @@ static enum ica_status describe_hierarchy(const struct ica_describe_means *means
     levels.request.pictures = NULL;
     levels.request.joined_captions = false;
     levels.request.scored.theme_labels = NULL; /* they are those of the chosen level */
+    levels.request.scored.phrases = (struct ica_phrase_source){0}; /* it would take too long */
     struct ica_scratch scratch = {0};
     enum ica_status status = levels_init(&levels, &scratch, err);
     if (!status) {
@@ -305,6 +306,30 @@ static enum ica_status fall_back(const struct ica_describe_means *means,
     return status;
 }
 
+/* The titles of events take their captions as they are. */
+static bool ranks_captions(const struct ica_describer *describer,
+                           const struct ica_describe_request *request)
+{
+    return describer->ops->proposes_phrases && request->scored.phrases.embed &&
+           !request->joined_captions && !request->features->captures;
+}
+
+/* Describe as by default, with the captions in `out` as further candidates. */
+static enum ica_status rank_captions(struct ica_describer *ranker,
+                                     struct ica_describe_request request,
+                                     struct ica_description *out, struct ica_error *err)
+{
+    size_t n = request.clustering->n_clusters;
+    struct ica_description *captions = ica_array_new(n, sizeof *captions);
+    if (!captions) {
+        return ica_error_nomem(err, "the descriptions");
+    }
+    request.scored.captions = memcpy(captions, out, n * sizeof *out);
+    enum ica_status status = ica_describer_describe(ranker, &request, NULL, out, err);
+    free(captions);
+    return status;
+}
+
 static enum ica_status describe_chosen(const struct ica_describe_means *means,
                                        const struct ica_representative_scores *scores,
                                        const struct ica_describe_request *request,
@@ -313,6 +338,10 @@ static enum ica_status describe_chosen(const struct ica_describe_means *means,
 {
     if (!is_by_other_means(means->describer)) {
         return describe(means->describer, scores, request, monitor, out, err);
+    }
+    bool is_ranked = ranks_captions(means->describer, request);
+    if (is_ranked && request->language != ICA_LANGUAGE_EN) { /* captions have no translation */
+        return describe(means->fallback, scores, request, monitor, out, err);
     }
     /* Joined captions depend on the order of the images. */
     bool is_cached =
@@ -324,6 +353,9 @@ static enum ica_status describe_chosen(const struct ica_describe_means *means,
             : ica_describer_describe(means->describer, request, monitor, out, &failure);
     if (failure.status == ICA_ECANCELLED || failure.status == ICA_ENOMEM) {
         return ica_error_set(err, failure.status, "%s", failure.text);
+    }
+    if (is_ranked && !failure.status) {
+        return rank_captions(means->fallback, *request, out, err);
     }
     enum ica_status status = failure.status ? ICA_OK : check(means, scores, request, out, err);
     return status ? status : fall_back(means, scores, request, &failure, out, err);

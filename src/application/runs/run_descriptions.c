@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "application/describing/describe_result.h"
+#include "application/describing/phrase_vectors.h"
 #include "application/runs/run_state.h"
 #include "application/runs/run_steps.h"
 #include "base/memory.h"
@@ -82,6 +83,26 @@ static enum ica_status add_notes_and_covers(const struct ica_run_scores *scores,
     return ica_run_choose_covers(&scores->rows, result, err);
 }
 
+/* SigLIP's text encoder, or NULL. The quick describer never waits for a model. */
+static struct ica_text_embedder *find_text_encoder(const struct ica_embedded_images *images)
+{
+    const struct ica_run_scores *scores = &images->scores;
+    const struct ica_engine *engine = scores->engine;
+    const struct ica_model *siglip = scores->is_siglip_model ? &engine->embedder->model
+                                     : scores->can_embed ? ica_second_embedder_model(engine->siglip)
+                                                         : NULL;
+    return siglip && engine->models && images->describer != engine->describers[0]
+               ? ica_model_set_text(engine->models, siglip)
+               : NULL;
+}
+
+static enum ica_status embed_phrases(void *context, const struct ica_phrases *phrases, float rows[],
+                                     struct ica_error *err)
+{
+    const struct ica_phrase_encoder *encoder = context;
+    return ica_phrases_embed(phrases, encoder, rows, err);
+}
+
 static enum ica_status write_texts(struct ica_embedded_images *images,
                                    struct ica_describer *describer, struct ica_result *result,
                                    struct ica_error *err)
@@ -89,7 +110,10 @@ static enum ica_status write_texts(struct ica_embedded_images *images,
     struct ica_run_scores *scores = &images->scores;
     const struct ica_engine *engine = scores->engine;
     enum ica_status status = describer ? ica_run_scores_update(scores, err) : ICA_OK;
-    const struct ica_describe_means means = {
+    struct ica_phrase_encoder encoder = {.text = find_text_encoder(images),
+                                         .cache = engine->name_cache,
+                                         .work.parallel = scores->work.parallel};
+    struct ica_describe_means means = {
         .model = &engine->embedder->model,
         .own_concepts = &images->own_concepts,
         .classifier = engine->classifier,
@@ -101,6 +125,8 @@ static enum ica_status write_texts(struct ica_embedded_images *images,
         .language = images->options.language,
         .joined_captions = images->options.clustering.strategy == ICA_STRATEGY_POC,
     };
+    means.scored.phrases =
+        (struct ica_phrase_source){encoder.text ? embed_phrases : NULL, &encoder};
     return status
                ? status
                : ica_describe_result(&means, &images->features, scores->work.monitor, result, err);
@@ -193,7 +219,8 @@ static enum ica_status name_groups(const struct ica_run *run, struct ica_embedde
     if (run->preview.show && (is_captioner || (is_cascade && !origin->is_default))) {
         status = preview(run, images, result, err);
     }
-    if (!status && describer && !is_captioner && !origin->is_default) {
+    if (!status && describer && (!is_captioner || describer->ops->proposes_phrases) &&
+        !origin->is_default) {
         status = check_groups(images, &result->clustering, err);
     }
     return status ? status : describe(images, describer, result, err);

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Names sibling groups together. Each ranks its names (true_names.h). Namesakes, which are groups
- * with the same best name, then take the attributes or facts that tell them apart. */
+ * with the same best name, then take the details (details.h) or facts that tell them apart. */
 #include "domain/description/concept_text.h"
 
 #include <assert.h>
@@ -10,8 +10,8 @@
 #include <string.h>
 
 #include "domain/clustering/index_sort.h"
+#include "domain/description/details.h"
 #include "domain/description/distinct_texts.h"
-#include "domain/description/draft.h"
 #include "domain/description/group_facts.h"
 #include "domain/description/zero_shot/true_names.h"
 #include "domain/events/occasions.h"
@@ -97,19 +97,8 @@ static struct ica_occasion_guess find_occasion(const struct occasion_finder *fin
 #define MAX_SUBJECT_NAMES 200 /* narrower names: "dogs" are a subject, "people" are not */
 #define MAX_SUBJECTS      3
 #define MIN_COVERAGE      0.7 /* the share of a group that its subjects must cover */
-#define ATTRIBUTE_SHARE   0.8
+#define NEARLY_ALL        0.8
 #define RUNNER_UP         0.7 /* the share of the best name's worth that its stand-in needs */
-
-struct group {
-    struct ica_candidate candidates[ICA_MAX_CANDIDATES];
-    size_t n_candidates;
-    struct ica_draft draft;
-    uint64_t shared;  /* the attributes of nearly all members */
-    uint64_t lacking; /* the attributes of hardly any */
-    bool shows_people;
-    bool is_estimate;
-    bool is_fixed; /* its text does not come from its draft */
-};
 
 struct namer {
     const struct ica_naming_input *input;
@@ -121,87 +110,87 @@ struct namer {
     bool *is_taken; /* per name */
     /* Per cluster: */
     const struct ica_tested_members *members;
-    struct group *groups;
+    struct ica_named_group *groups;
     struct ica_description *out;
     size_t *order;
 };
 
-/* The shared attributes that may be said of the draft's name. Most are said only `to_contrast`. */
-static uint64_t find_sayable(const struct namer *self, const struct group *group, bool to_contrast)
+static bool is_nearly_all(size_t part, size_t n)
 {
-    const struct ica_name unknown = {.has_colour = group->n_candidates == 0};
-    const struct ica_name *name =
-        group->draft.name < self->tree->n_names ? &self->tree->names[group->draft.name] : &unknown;
-    const char *noun = name->nouns[ICA_LANGUAGE_EN].singular;
+    return (double)part / (double)n >= NEARLY_ALL;
+}
+
+static bool has_colour_word(const struct ica_name_tree *tree, const struct ica_name *name)
+{
+    bool found = false;
+    for (size_t i = 0; i < ICA_COLOUR_COUNT && !found; i++) {
+        found = strstr(name->nouns[ICA_LANGUAGE_EN].singular,
+                       tree->wordings[ICA_LANGUAGE_EN].colours[i].masculine) != NULL;
+    }
+    return found;
+}
+
+/* Whether people would say its colour. That of a plant, animal or food is a detail like others. */
+static bool takes_colour(const struct ica_name_tree *tree, const struct ica_named_group *group)
+{
+    if (group->shows_people || group->draft.name >= tree->n_names) {
+        return !group->shows_people && group->n_candidates == 0;
+    }
+    const struct ica_name *name = &tree->names[group->draft.name];
     uint16_t second = group->draft.second;
-    bool is_thing =
-        !group->shows_people && (second == ICA_NO_NAME || self->tree->names[second].has_material);
     /* Pixels alone tell only the colour of what fills the picture, as clothes and furniture do. */
-    bool knows_colour = !group->is_estimate || name->has_material || name == &unknown;
-    bool is_placed = *name->phrases[ICA_LANGUAGE_EN] || strstr(noun, " from above");
-    bool allows[ICA_ATTRIBUTE_KINDS] = {
-        [ICA_ATTRIBUTE_COLOUR] =
-            is_thing && name->has_colour && knows_colour && (to_contrast || !name->is_natural),
-        [ICA_ATTRIBUTE_PATTERN] = is_thing && name->has_material,
-        [ICA_ATTRIBUTE_MATERIAL] = is_thing && name->has_material && !group->draft.is_single,
-        [ICA_ATTRIBUTE_SETTING] = to_contrast && !is_placed,
-        [ICA_ATTRIBUTE_VIEW] = to_contrast && !is_placed,
-    };
-    const struct ica_attribute *attributes = self->tree->attributes;
-    uint64_t sayable = 0;
-    for (size_t i = 0; i < self->tree->n_attributes; i++) { /* no "red red wine" */
-        const char *word = strrchr(attributes[i].words[ICA_LANGUAGE_EN], ' ');
-        word = word ? word + 1 : attributes[i].words[ICA_LANGUAGE_EN];
-        allows[attributes[i].kind] &= *word == '-' || !strstr(noun, word);
+    return name->has_colour && !name->is_natural && (!group->is_estimate || name->has_material) &&
+           (second == ICA_NO_NAME || tree->names[second].has_material) &&
+           !has_colour_word(tree, name);
+}
+
+/* The colour of nearly all members, or ICA_NO_COLOUR. */
+static size_t find_colour(const struct ica_tested_members *members)
+{
+    for (size_t i = 0; i < ICA_COLOUR_COUNT; i++) {
+        size_t n_clear = 0;
+        size_t n_plausible = 0;
+        for (size_t m = 0; m < members->n; m++) {
+            n_clear += members->scores[m]->colours.clear >> i & 1;
+            n_plausible += members->scores[m]->colours.plausible >> i & 1;
+        }
+        if (2 * n_clear > members->n && is_nearly_all(n_plausible, members->n)) {
+            return i;
+        }
     }
-    for (size_t i = 0; i < self->tree->n_attributes; i++) {
-        sayable |= (uint64_t)allows[attributes[i].kind] << i;
-    }
-    return sayable & group->shared;
+    return ICA_NO_COLOUR;
 }
 
 static void take_name(const struct namer *self, size_t c, const struct ica_candidate *candidate)
 {
-    struct group *group = &self->groups[c];
+    struct ica_named_group *group = &self->groups[c];
     struct ica_description *out = &self->out[c];
     const struct ica_name *name =
         candidate->name < self->tree->n_names ? &self->tree->names[candidate->name] : NULL;
     self->is_taken[candidate->name] = true;
+    group->is_named_by_user = !name && candidate->name != ICA_NO_NAME;
     group->draft.name = candidate->name;
     group->draft.second = candidate->second;
     group->draft.is_single = self->input->clustering->clusters[c].n_members ==
                              (candidate->second == ICA_NO_NAME ? 1 : 2);
-    group->draft.attributes = find_sayable(self, group, candidate->name == ICA_NO_NAME);
+    group->draft.colour = takes_colour(self->tree, group) ? group->colour : ICA_NO_COLOUR;
     out->score = candidate->support;
     out->has_noun = name && candidate->second == ICA_NO_NAME;
     out->noun = candidate->name;
     out->is_broad = name ? name->level > ICA_CONCEPT_BASIC || name->size > MAX_SUBJECT_NAMES
                          : candidate->name == ICA_NO_NAME;
-    ica_draft_write(self->input, group->draft, out->text, sizeof out->text);
+    ica_draft_write(&self->input->scored, self->input->language, group->draft, out->text,
+                    sizeof out->text);
 }
 
-static bool is_nearly_all(size_t part, size_t n)
-{
-    return (double)part / (double)n >= ATTRIBUTE_SHARE;
-}
-
-static void survey(const struct ica_tested_members *members, struct group *group)
+static void survey(const struct ica_tested_members *members, struct ica_named_group *group)
 {
     size_t n_people = 0;
+    group->members = members;
+    group->colour = find_colour(members);
     for (size_t m = 0; m < members->n; m++) {
         n_people += members->scores[m]->shows_person;
         group->is_estimate |= members->scores[m]->is_estimate;
-    }
-    for (size_t i = 0; i < ICA_MAX_ATTRIBUTES; i++) {
-        size_t n_clear = 0;
-        size_t n_plausible = 0;
-        for (size_t m = 0; m < members->n; m++) {
-            n_clear += members->scores[m]->attributes.clear >> i & 1;
-            n_plausible += members->scores[m]->attributes.plausible >> i & 1;
-        }
-        group->shared |=
-            (uint64_t)(2 * n_clear > members->n && is_nearly_all(n_plausible, members->n)) << i;
-        group->lacking |= (uint64_t)is_nearly_all(members->n - n_clear, members->n) << i;
     }
     group->shows_people = !is_nearly_all(members->n - n_people, members->n);
 }
@@ -276,7 +265,7 @@ static void name_group(struct namer *self, size_t c)
     const struct ica_naming_input *input = self->input;
     const struct ica_cluster *cluster = &input->clustering->clusters[c];
     const struct ica_tested_members *members = &self->members[c];
-    struct group *group = &self->groups[c];
+    struct ica_named_group *group = &self->groups[c];
     struct ica_description *out = &self->out[c];
     *out = (struct ica_description){0};
     group->draft = (struct ica_draft){.is_blank = true};
@@ -294,15 +283,19 @@ static void name_group(struct namer *self, size_t c)
             group->draft.name < self->tree->n_names || group->draft.name == ICA_NO_NAME;
         if (group->is_fixed) {
             take_label(self, *label, members, out);
+            group->draft = (struct ica_draft){label->name, ICA_NO_NAME, .colour = ICA_NO_COLOUR};
+            group->is_labelled = out->has_noun;
         }
-    } else if (take_own_concept(input, cluster, out) || take_subjects(self, c)) {
+    } else if (take_own_concept(input, cluster, out)) {
+        group->is_fixed = group->is_named_by_user = true;
+    } else if (take_subjects(self, c)) {
         group->is_fixed = true;
-    } else if (group->draft.name == ICA_NO_NAME && !group->draft.attributes &&
+    } else if (group->draft.name == ICA_NO_NAME && group->draft.colour == ICA_NO_COLOUR &&
                !group->draft.is_blank && !group->draft.is_single) {
         const struct ica_wording *wording = &self->tree->wordings[input->language];
         (void)snprintf(out->text, sizeof out->text, "%s",
                        cluster->unclustered ? wording->other : wording->unnamed);
-        group->is_fixed = true;
+        group->is_fixed = cluster->unclustered;
     }
     if (input->features->captures) {
         out->occasion = find_occasion(&self->occasions, members);
@@ -314,7 +307,7 @@ static void name_group(struct namer *self, size_t c)
 }
 
 /* Fill the evidence with the true names, and the suggestions with the best that were not said. */
-static void list_candidates(const struct namer *self, struct group *group,
+static void list_candidates(const struct namer *self, struct ica_named_group *group,
                             struct ica_description *out)
 {
     size_t n = 0;
@@ -323,9 +316,10 @@ static void list_candidates(const struct namer *self, struct group *group,
         if (candidate->is_true && candidate->second == ICA_NO_NAME &&
             out->n_evidence < ICA_MAX_EVIDENCE) {
             struct ica_evidence *evidence = &out->evidence[out->n_evidence++];
-            ica_draft_write(self->input,
-                            (struct ica_draft){candidate->name, ICA_NO_NAME, .is_single = true},
-                            evidence->concept, sizeof evidence->concept);
+            ica_draft_write(
+                &self->input->scored, self->input->language,
+                (struct ica_draft){candidate->name, ICA_NO_NAME, ICA_NO_COLOUR, .is_single = true},
+                evidence->concept, sizeof evidence->concept);
             evidence->weight = candidate->support;
         }
     }
@@ -333,8 +327,9 @@ static void list_candidates(const struct namer *self, struct group *group,
           ica_candidates_by_worth);
     for (size_t i = 0; i < group->n_candidates && n < ICA_MAX_SUGGESTIONS; i++) {
         char text[ICA_MAX_SUGGESTION] = "";
-        ica_draft_write(self->input,
+        ica_draft_write(&self->input->scored, self->input->language,
                         (struct ica_draft){group->candidates[i].name, group->candidates[i].second,
+                                           ICA_NO_COLOUR,
                                            .is_single = group->draft.is_single &&
                                                         group->draft.second == ICA_NO_NAME},
                         text, sizeof text);
@@ -350,45 +345,25 @@ static void list_candidates(const struct namer *self, struct group *group,
 
 /* ---- Namesakes ---- */
 
-/* The details that are tried in turn. A material or pattern has already been said. */
-enum { COLOUR, NEXT_NAME, SETTING, VIEW, FIRST_FACT, N_DETAILS = FIRST_FACT + ICA_FACT_COUNT };
-
-/* An attribute sets a group apart if half of its namesakes lack it. */
-static void add_attributes(const struct namer *self, const size_t same[], size_t n,
-                           enum ica_attribute_kind kind)
-{
-    uint64_t telling = 0;
-    for (size_t i = 0; i < self->tree->n_attributes; i++) {
-        size_t n_lacking = 0;
-        for (size_t k = 0; k < n; k++) {
-            n_lacking += self->groups[same[k]].lacking >> i & 1;
-        }
-        telling |= (uint64_t)(self->tree->attributes[i].kind == kind && n_lacking >= n / 2) << i;
-    }
-    for (size_t k = 0; k < n; k++) {
-        struct group *group = &self->groups[same[k]];
-        if (!group->is_fixed && group->shared & telling) {
-            group->draft.attributes |= find_sayable(self, group, true) & telling;
-            ica_draft_write(self->input, group->draft, self->out[same[k]].text,
-                            ICA_MAX_DESCRIPTION);
-        }
-    }
-}
+/* What is tried in turn for the namesakes that no detail tells apart. */
+enum { NEXT_NAME, FIRST_FACT, N_STEPS = FIRST_FACT + ICA_FACT_COUNT };
 
 /* The user's name stays, and the best of the tree's follows it: "Shirts, polo shirts". Any other
  * gives way to a runner-up that is free and no broader, unless this group `has_best_claim` to it.
  */
 static void take_next_name(const struct namer *self, size_t c, bool has_best_claim)
 {
-    struct group *group = &self->groups[c];
+    struct ica_named_group *group = &self->groups[c];
     uint16_t name = group->draft.name;
     size_t n_names = self->tree->n_names;
-    for (size_t i = 1; i < group->n_candidates && group->candidates[i].is_true && !group->is_fixed;
+    for (size_t i = 1; i < group->n_candidates && group->candidates[i].is_true &&
+                       !group->is_fixed && group->draft.n_details == 0;
          i++) {
         const struct ica_candidate *next = &group->candidates[i];
         if (name >= n_names && next->name < n_names && next->second == ICA_NO_NAME) {
             group->draft.second = next->name;
-            ica_draft_write(self->input, group->draft, self->out[c].text, ICA_MAX_DESCRIPTION);
+            ica_draft_write(&self->input->scored, self->input->language, group->draft,
+                            self->out[c].text, ICA_MAX_DESCRIPTION);
             return;
         }
         bool is_broader = name < n_names && ica_name_implies(&self->tree->names[name], next->name);
@@ -416,19 +391,13 @@ static void add_facts(const struct namer *self, const size_t same[], size_t n, e
 }
 
 /* `same` has `n` namesakes, the best supported first. */
-static void add_detail(const struct namer *self, const size_t same[], size_t n, int detail)
+static void take_step(const struct namer *self, const size_t same[], size_t n, int step)
 {
-    static const enum ica_attribute_kind kinds[] = {[COLOUR] = ICA_ATTRIBUTE_COLOUR,
-                                                    [SETTING] = ICA_ATTRIBUTE_SETTING,
-                                                    [VIEW] = ICA_ATTRIBUTE_VIEW};
-    if (detail >= FIRST_FACT) {
-        add_facts(self, same, n, (enum ica_fact)(detail - FIRST_FACT));
-    } else if (detail == NEXT_NAME) {
-        for (size_t k = 0; k < n; k++) {
-            take_next_name(self, same[k], k == 0);
-        }
-    } else {
-        add_attributes(self, same, n, kinds[detail]);
+    if (step >= FIRST_FACT) {
+        add_facts(self, same, n, (enum ica_fact)(step - FIRST_FACT));
+    }
+    for (size_t k = 0; k < n && step == NEXT_NAME; k++) {
+        take_next_name(self, same[k], k == 0);
     }
 }
 
@@ -442,7 +411,7 @@ static int compare_texts(const void *context, size_t a, size_t b)
 static enum ica_status tell_apart(const struct namer *self, size_t n, struct ica_error *err)
 {
     ica_index_fill(self->order, n);
-    for (int detail = 0; detail < N_DETAILS; detail++) {
+    for (int step = 0; step < N_STEPS; step++) {
         if (!ica_index_sort(self->order, n, compare_texts, self->out)) {
             return ica_error_nomem(err, "the descriptions");
         }
@@ -452,8 +421,8 @@ static enum ica_status tell_apart(const struct namer *self, size_t n, struct ica
                 end++;
             }
             if (end - start > 1) {
-                add_detail(self, self->order + start, end - start, detail);
-            } else if (detail == FIRST_FACT && first->is_broad && !*first->label) {
+                take_step(self, self->order + start, end - start, step);
+            } else if (step == FIRST_FACT && first->is_broad && !*first->label) {
                 ica_fact_append(self->input, self->order[start], ICA_FACT_WORDS, first->text);
             }
         }
@@ -477,11 +446,13 @@ static enum ica_status name_all(struct namer *self, const struct ica_monitor *mo
     }
     for (size_t c = 0; c < n; c++) {
         name_group(self, c);
-        if (c % MONITOR_STEP == 0 && !ica_monitor_step(monitor, ICA_STAGE_DESCRIBING, c, n)) {
+        if (c % MONITOR_STEP == 0 && !ica_monitor_step(monitor, ICA_STAGE_DESCRIBING, 0, n)) {
             return ica_error_set(err, ICA_ECANCELLED, "Captioning was cancelled.");
         }
     }
-    enum ica_status status = are_events ? ICA_OK : tell_apart(self, n, err);
+    enum ica_status status =
+        are_events ? ICA_OK : ica_details_add(self->input, self->groups, monitor, self->out, err);
+    status = status || are_events ? status : tell_apart(self, n, err);
     for (size_t c = 0; c < n; c++) {
         list_candidates(self, &self->groups[c], &self->out[c]);
     }

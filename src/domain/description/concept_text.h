@@ -9,10 +9,18 @@
 #include "domain/description/colours/colour_shares.h"
 #include "domain/description/concepts/own_concepts.h"
 #include "domain/description/description.h"
+#include "domain/description/words/phrases.h"
 #include "domain/features.h"
 #include "domain/themes/theme_labels.h"
 
 struct ica_result_image;
+
+/* SigLIP's text encoder. `embed` writes one unit row per phrase. */
+struct ica_phrase_source {
+    enum ica_status (*embed)(void *context, const struct ica_phrases *phrases, float rows[],
+                             struct ica_error *err);
+    void *context;
+};
 
 /* Zero-shot classification results per row. Everything is borrowed. */
 struct ica_scored_rows {
@@ -26,7 +34,10 @@ struct ica_scored_rows {
     /* for mixed photos, the size of each one's group before a coarser cut; else
      * NULL */
     const size_t *sorted_sizes;
-    const float *const *siglip; /* an image's SigLIP embedding or NULL; may be NULL itself */
+    const float *const *siglip;       /* an image's SigLIP embedding or NULL; may be NULL itself */
+    struct ica_phrase_source phrases; /* all zero: only shipped embeddings judge the details */
+    /* per cluster, an English caption that may replace its text, or ""; may be NULL */
+    const struct ica_description *captions;
 };
 
 /* Everything is borrowed; arrays have one entry per row of `features`. */

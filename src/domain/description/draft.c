@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* In English, adjectives precede their noun: "black leather boots". In Portuguese and Spanish they
- * follow it, and colours agree with it: "botas pretas de couro". */
+/* A phrase grows outwards from its noun: each detail is a pattern that takes the words so far. In
+ * English the facets give the order: "torn black shirts", "black leather boots". In Portuguese and
+ * Spanish the words that agree with the noun come first: "botas pretas de couro". */
 #include "domain/description/draft.h"
 
 #include <stdio.h>
@@ -13,65 +14,135 @@ struct writer {
     enum ica_language language;
     struct ica_draft draft;
     const struct ica_noun *noun;
-    char text[ICA_MAX_DESCRIPTION];
+    char words[ICA_MAX_DESCRIPTION];
 };
 
-static void put(struct writer *self, const char *words)
+static void append(char text[ICA_MAX_DESCRIPTION], const char *bytes, size_t n)
 {
-    size_t used = strlen(self->text);
-    (void)snprintf(self->text + used, sizeof self->text - used, "%s%s",
-                   used > 0 && *words ? " " : "", words);
+    size_t used = strlen(text);
+    (void)snprintf(text + used, ICA_MAX_DESCRIPTION - used, "%.*s", (int)n, bytes);
 }
 
-static void put_attributes(struct writer *self, enum ica_attribute_kind first,
-                           enum ica_attribute_kind last)
+static void put(char text[ICA_MAX_DESCRIPTION], const char *words)
 {
-    const struct ica_forms *colours = self->tree->wordings[self->language].colours;
-    for (size_t i = 0; i < self->tree->n_attributes; i++) {
-        const struct ica_attribute *attribute = &self->tree->attributes[i];
-        if (self->draft.attributes >> i & 1 && attribute->kind >= first &&
-            attribute->kind <= last) {
-            put(self, i < ICA_COLOUR_COUNT
-                          ? ica_forms_text(&colours[i], self->noun, self->draft.is_single)
-                          : attribute->words[self->language]);
+    append(text, " ", *text && *words);
+    append(text, words, strlen(words));
+}
+
+/* "Pair of boots" and "piece of bread" make no compound, but their plurals do. */
+static const char *depicted_noun(const struct writer *self, bool single)
+{
+    const struct ica_noun *noun = &self->tree->names[self->draft.depicted].nouns[self->language];
+    return ica_noun_text(noun, single && !strstr(noun->singular, " of "));
+}
+
+/* Put one word of a pattern in its right form. attributes.tsv explains the signs. */
+static void put_word(const struct writer *self, char text[ICA_MAX_DESCRIPTION], char *word)
+{
+    static const struct ica_forms endings = {"o", "a", "os", "as"};
+    if (*word == '_' || *word == '{') {
+        put(text, *word == '_' ? self->words : depicted_noun(self, strcmp(word, "{one}") == 0));
+        return;
+    }
+    const char *singular = strsep(&word, "|");
+    bool is_plural = word && ica_noun_is_plural(self->noun, self->draft.is_single);
+    put(text, is_plural ? word : singular);
+    char *star = strchr(text, '*');
+    if (star) {
+        const char *ending = ica_forms_text(&endings, self->noun, self->draft.is_single);
+        *star = '\0';
+        append(text, ending, strlen(ending));
+    }
+}
+
+static void add_detail(struct writer *self, const struct ica_detail *detail)
+{
+    char pattern[ICA_MAX_PATTERN];
+    char text[ICA_MAX_DESCRIPTION] = "";
+    memcpy(pattern, detail->patterns[self->language], sizeof pattern);
+    for (char *rest = pattern; rest;) {
+        put_word(self, text, strsep(&rest, " "));
+    }
+    memcpy(self->words, text, sizeof text);
+}
+
+static void add_adjective(struct writer *self, const struct ica_forms *forms)
+{
+    const char *word = ica_forms_text(forms, self->noun, self->draft.is_single);
+    bool is_before = self->tree->wordings[self->language].adjectives_before;
+    char text[ICA_MAX_DESCRIPTION] = "";
+    put(text, is_before ? word : self->words);
+    put(text, is_before ? self->words : word);
+    memcpy(self->words, text, sizeof text);
+}
+
+/* Where a detail stands: nearer to the noun than its colour, or further away. */
+enum place { INNERMOST, INNER, OUTER, OUTERMOST };
+
+static enum place place_of(const struct writer *self, const struct ica_detail *detail)
+{
+    const char *pattern = detail->patterns[self->language];
+    if (!strchr(pattern, '_')) {
+        return INNERMOST;
+    }
+    if (self->tree->wordings[self->language].adjectives_before) {
+        return detail->facet->is_state ? OUTER : INNER;
+    }
+    return strpbrk(pattern, "*|") || !strchr(pattern + 2, ' ') ? OUTER : OUTERMOST;
+}
+
+static void add_details(struct writer *self, enum place place)
+{
+    for (size_t i = 0; i < self->draft.n_details; i++) {
+        if (place_of(self, self->draft.details[i]) == place) {
+            add_detail(self, self->draft.details[i]);
         }
     }
 }
 
-static void put_name(struct writer *self, uint16_t index, bool adds_and)
+static void put_name(struct writer *self, char text[ICA_MAX_DESCRIPTION], uint16_t index,
+                     bool adds_and)
 {
     const struct ica_wording *wording = &self->tree->wordings[self->language];
     const struct ica_name *name = index == ICA_NO_NAME ? NULL : &self->tree->names[index];
     self->noun = name ? &name->nouns[self->language] : &wording->picture;
-    const char *noun =
-        ica_noun_text(self->noun, self->draft.is_single && !(name && name->is_plural));
-    const char *blank = self->draft.is_blank
-                            ? ica_forms_text(&wording->blank, self->noun, self->draft.is_single)
-                            : "";
-    put(self, adds_and ? ica_wording_and(wording, noun) : "");
-    put(self, wording->adjectives_before ? blank : noun);
-    put_attributes(self, ICA_ATTRIBUTE_COLOUR, ICA_ATTRIBUTE_MATERIAL);
-    put(self, wording->adjectives_before ? noun : blank);
-    put(self, name ? name->phrases[self->language] : "");
+    *self->words = '\0';
+    put(self->words,
+        ica_noun_text(self->noun, self->draft.is_single && !(name && name->is_plural)));
+    put(text, adds_and ? ica_wording_and(wording, self->words) : "");
+    add_details(self, INNERMOST);
+    add_details(self, INNER);
+    if (self->draft.colour != ICA_NO_COLOUR) {
+        add_adjective(self, &wording->colours[self->draft.colour]);
+    }
+    if (self->draft.is_blank) {
+        add_adjective(self, &wording->blank);
+    }
+    add_details(self, OUTER);
+    add_details(self, OUTERMOST);
+    put(text, self->words);
+    put(text, name ? name->phrases[self->language] : "");
 }
 
-void ica_draft_write(const struct ica_naming_input *input, struct ica_draft draft, char *text,
-                     size_t size)
+void ica_draft_write(const struct ica_scored_rows *names, enum ica_language language,
+                     struct ica_draft draft, char *text, size_t size)
 {
-    const struct ica_name_tree *tree = input->scored.tree;
-    struct writer self = {tree, input->language, draft,
-                          .noun = &tree->wordings[input->language].picture};
-    bool is_preferred = draft.name != ICA_NO_NAME && draft.name >= self.tree->n_names;
+    const struct ica_name_tree *tree = names->tree;
+    struct writer self = {tree, language, .draft = draft};
+    char whole[ICA_MAX_DESCRIPTION] = "";
+    if (draft.n_details == ICA_MAX_DETAILS && draft.details[0] > draft.details[1]) {
+        self.draft.details[0] = draft.details[1];
+        self.draft.details[1] = draft.details[0];
+    }
+    bool is_preferred = draft.name != ICA_NO_NAME && draft.name >= tree->n_names;
     if (is_preferred) {
-        (void)snprintf(self.text, sizeof self.text, "%s%s",
-                       input->scored.preferred.texts[draft.name - self.tree->n_names],
-                       draft.second == ICA_NO_NAME ? "" : ",");
+        put(whole, names->preferred.texts[draft.name - tree->n_names]);
+        append(whole, ",", draft.second != ICA_NO_NAME);
     } else {
-        put_name(&self, draft.name, false);
+        put_name(&self, whole, draft.name, false);
     }
     if (draft.second != ICA_NO_NAME) {
-        put_name(&self, draft.second, !is_preferred);
+        put_name(&self, whole, draft.second, !is_preferred);
     }
-    put_attributes(&self, ICA_ATTRIBUTE_SETTING, ICA_ATTRIBUTE_VIEW);
-    (void)snprintf(text, size, "%.*s", (int)ica_text_cut(self.text, size - 1), self.text);
+    (void)snprintf(text, size, "%.*s", (int)ica_text_cut(whole, size - 1), whole);
 }

@@ -127,6 +127,7 @@ enum ica_status ica_specific_names_read(const struct ica_name_tree *everyday, co
     out->n_shallow += n;
     status = status ? status : append_rows(&deep, data_dir, "deep-names.tsv", &rows, &n, err);
     status = status || n == 0 ? status : add_names(out, rows, n, embeddings, memory, err);
+    status = status ? status : ica_facets_read(out, data_dir, embeddings, memory, err);
     if (status) {
         memset(out, 0, sizeof *out);
         ica_scratch_clear(memory);

@@ -91,6 +91,15 @@ bool ica_table_next(struct ica_table *table, enum ica_status *status, struct ica
     return false;
 }
 
+bool ica_table_next_item(const char **list, char *item, size_t size)
+{
+    size_t length = strcspn(*list, ",");
+    (void)snprintf(item, size, "%.*s", (int)length, *list);
+    *list += length;
+    *list += strspn(*list, ", ");
+    return length > 0;
+}
+
 enum ica_status ica_table_wrong(const struct ica_table *table, const char *what,
                                 struct ica_error *err)
 {

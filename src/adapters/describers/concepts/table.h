@@ -36,6 +36,9 @@ void ica_table_clear(struct ica_table *table);
  * `*status` gets ICA_EMODEL if the line has too many columns. */
 bool ica_table_next(struct ica_table *table, enum ica_status *status, struct ica_error *err);
 
+/* Copy the next item of a list that is separated by ", ", and move on. False at its end. */
+bool ica_table_next_item(const char **list, char *item, size_t size);
+
 /* ICA_EMODEL with a message that names the file and the line and says `what` is wrong there. */
 enum ica_status ica_table_wrong(const struct ica_table *table, const char *what,
                                 struct ica_error *err);

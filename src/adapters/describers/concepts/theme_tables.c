@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Reads themes.tsv, conditions.tsv, scenes.tsv, aspects.tsv and attributes.tsv, each of which
- * documents its columns. A theme is a broad category of names; a scene is a subject with a phrase,
- * such as "children in a pool". */
+/* Reads themes.tsv, conditions.tsv, scenes.tsv, aspects.tsv and the colours of attributes.tsv, each
+ * of which documents its columns. A theme is a broad category of names; a scene is a subject with a
+ * phrase, such as "children in a pool". */
 #include "adapters/describers/concepts/vocabulary_parts.h"
 
 #include <math.h>
@@ -48,16 +48,6 @@ static enum ica_status read_rows(struct reader *reader, const char *data_dir, co
     return status;
 }
 
-/* Copy the next item of a list that is separated by ", ", and move on. False at its end. */
-static bool next_item(const char **list, char item[ICA_MAX_PHRASE])
-{
-    size_t length = strcspn(*list, ",");
-    (void)snprintf(item, ICA_MAX_PHRASE, "%.*s", (int)length, *list);
-    *list += length;
-    *list += strspn(*list, ", ");
-    return length > 0;
-}
-
 /* The first columns of the row, one per language. */
 static enum ica_status read_words(const struct ica_table *table, char words[][ICA_MAX_PHRASE],
                                   struct ica_error *err)
@@ -71,21 +61,11 @@ static enum ica_status read_words(const struct ica_table *table, char words[][IC
     return ICA_OK;
 }
 
-static uint16_t find_theme(const struct ica_name_tree *tree, const char *english)
-{
-    for (uint16_t t = 0; t < tree->n_themes; t++) {
-        if (strcmp(tree->themes[t].names[ICA_LANGUAGE_EN], english) == 0) {
-            return t;
-        }
-    }
-    return ICA_NO_THEME;
-}
-
 static enum ica_status read_theme(struct reader *reader, struct ica_error *err)
 {
     struct ica_name_tree *tree = reader->tree;
     char *const *fields = reader->table.fields;
-    struct ica_theme theme = {.broader = find_theme(tree, fields[THEME_BROADER]),
+    struct ica_theme theme = {.broader = ica_theme_find(tree, fields[THEME_BROADER]),
                               .synonym = ICA_NO_NAME};
     if (tree->n_themes == ICA_MAX_THEMES || !*fields[THEME_MEMBERS] ||
         (*fields[THEME_BROADER] && theme.broader == ICA_NO_THEME)) {
@@ -98,7 +78,8 @@ static enum ica_status read_theme(struct reader *reader, struct ica_error *err)
     theme.is_things = broader ? broader->is_things : strcmp(fields[THEME_SUBJECT], "things") == 0;
     char member[ICA_MAX_PHRASE];
     bool is_first = true;
-    for (const char *list = fields[THEME_MEMBERS]; next_item(&list, member); is_first = false) {
+    for (const char *list = fields[THEME_MEMBERS];
+         ica_table_next_item(&list, member, sizeof member); is_first = false) {
         uint16_t name = ica_name_find(tree, member, "");
         theme.synonym = is_first ? name : theme.synonym;
         if (name != ICA_NO_NAME) {
@@ -114,7 +95,7 @@ static enum ica_status read_theme(struct reader *reader, struct ica_error *err)
 static enum ica_status assign_themes(const struct reader *reader, struct ica_error *err)
 {
     struct ica_name_tree *tree = reader->tree;
-    uint16_t fallback = find_theme(tree, DEFAULT_THEME);
+    uint16_t fallback = ica_theme_find(tree, DEFAULT_THEME);
     for (size_t i = 0; i < tree->n_names; i++) {
         struct ica_name *name = &tree->names[i];
         size_t size = SIZE_MAX;
@@ -166,7 +147,8 @@ static enum ica_status read_condition(struct reader *reader, struct ica_error *e
         return ica_table_wrong(&reader->table, "invalid condition", err);
     }
     char singular[ICA_MAX_PHRASE];
-    for (const char *list = reader->table.fields[1]; next_item(&list, singular);) {
+    for (const char *list = reader->table.fields[1];
+         ica_table_next_item(&list, singular, sizeof singular);) {
         uint16_t name = ica_name_find(tree, singular, "");
         if (name == ICA_NO_NAME) {
             return ica_table_wrong(&reader->table, "unknown name", err);
@@ -185,12 +167,12 @@ static enum ica_status read_scenes(struct reader *reader, struct ica_error *err)
     enum ica_status status = ICA_OK;
     char item[ICA_MAX_PHRASE];
     for (const char *list = reader->table.fields[SCENE_SUBJECTS];
-         !status && next_item(&list, item);) {
+         !status && ica_table_next_item(&list, item, sizeof item);) {
         char *theme = item;
         uint16_t subject = ica_name_find(tree, strsep(&theme, ":"), "");
         size_t index = tree->n_names - tree->vocabulary->n_names;
         if (subject == ICA_NO_NAME || index == ICA_MAX_SCENES ||
-            (theme && find_theme(tree, theme) == ICA_NO_THEME)) {
+            (theme && ica_theme_find(tree, theme) == ICA_NO_THEME)) {
             return ica_table_wrong(&reader->table, "unknown subject or theme, or too many", err);
         }
         struct ica_name *scene = &tree->names[tree->n_names++];
@@ -198,7 +180,7 @@ static enum ica_status read_scenes(struct reader *reader, struct ica_error *err)
         scene->bias = SCENE_BIAS;
         scene->size = 0;
         scene->level = ICA_CONCEPT_BASIC;
-        scene->theme = theme ? find_theme(tree, theme) : scene->theme;
+        scene->theme = theme ? ica_theme_find(tree, theme) : scene->theme;
         scene->has_colour = scene->has_material = false;
         scene->subject = subject;
         scene->is_obvious = strcmp(reader->table.fields[SCENE_USE], "obvious") == 0;
@@ -237,8 +219,8 @@ static bool link_scene(const struct reader *reader, size_t index)
                 fits &= add_broader(scene, (uint16_t)(first + other));
             }
         }
-    } while (next_item(&list, phrase));
-    for (list = reader->implied[index]; next_item(&list, phrase);) {
+    } while (ica_table_next_item(&list, phrase, sizeof phrase));
+    for (list = reader->implied[index]; ica_table_next_item(&list, phrase, sizeof phrase);) {
         uint16_t name = ica_name_find(tree, phrase, "");
         fits &= name == ICA_NO_NAME || add_broader(scene, name);
     }
@@ -325,22 +307,15 @@ static enum ica_status read_aspect_value(struct reader *reader, struct ica_error
     return read_words(&reader->table, tree->values[tree->n_values++].names, err);
 }
 
-static enum ica_status read_attribute(struct reader *reader, struct ica_error *err)
+static enum ica_status read_colour(struct reader *reader, struct ica_error *err)
 {
-    static const struct ica_choice kinds[] = {
-        {"colour", ICA_ATTRIBUTE_COLOUR},     {"pattern", ICA_ATTRIBUTE_PATTERN},
-        {"material", ICA_ATTRIBUTE_MATERIAL}, {"setting", ICA_ATTRIBUTE_SETTING},
-        {"view", ICA_ATTRIBUTE_VIEW},         {0},
-    };
-    struct ica_name_tree *tree = reader->tree;
-    int kind = 0;
-    if (tree->n_attributes == ICA_MAX_ATTRIBUTES ||
-        !ica_choice_find(kinds, reader->table.fields[VALUE_ASPECT], &kind)) {
-        return ica_table_wrong(&reader->table, "unknown kind, or too many rows", err);
+    if (strcmp(reader->table.fields[VALUE_ASPECT], "colour") != 0) {
+        return ICA_OK;
     }
     reader->prompts[reader->n_prompts++] = reader->table.fields[VALUE_PROMPTS];
-    tree->attributes[tree->n_attributes].kind = (enum ica_attribute_kind)kind;
-    return read_words(&reader->table, tree->attributes[tree->n_attributes++].words, err);
+    return ++reader->tree->n_colours <= ICA_MAX_COLOURS
+               ? ICA_OK
+               : ica_table_wrong(&reader->table, "too many colours", err);
 }
 
 /* Use up the prompts of the current table. */
@@ -353,22 +328,21 @@ static enum ica_status embed_prompts(struct reader *reader, float **out, struct 
     return ica_prompts_look_up(vocabulary, reader->embeddings, reader->prompts, n, *out, err);
 }
 
-/* Without their table, the only attributes are the colours, with the embeddings of text search. */
-static enum ica_status read_attributes(struct reader *reader, const char *data_dir,
-                                       struct ica_error *err)
+/* Without their table, the colours have the embeddings of text search. */
+static enum ica_status read_colours(struct reader *reader, const char *data_dir,
+                                    struct ica_error *err)
 {
     struct ica_name_tree *tree = reader->tree;
     if (ica_table_exists(data_dir, "attributes.tsv")) {
-        enum ica_status status = read_rows(reader, data_dir, "attributes.tsv", read_attribute, err);
-        return status ? status : embed_prompts(reader, &tree->attribute_embeddings, err);
+        enum ica_status status = read_rows(reader, data_dir, "attributes.tsv", read_colour, err);
+        return status ? status : embed_prompts(reader, &tree->colour_embeddings, err);
     }
     const struct ica_vocabulary *vocabulary = tree->vocabulary;
-    float *rows = tree->attribute_embeddings =
+    float *rows = tree->colour_embeddings =
         ica_array_new(ICA_COLOUR_COUNT, vocabulary->dim * sizeof *rows);
+    tree->n_colours = ICA_COLOUR_COUNT;
     for (size_t c = 0; rows && c < ICA_COLOUR_COUNT; c++) {
         const char *colour = tree->wordings[ICA_LANGUAGE_EN].colours[c].masculine;
-        (void)snprintf(tree->attributes[tree->n_attributes++].words[ICA_LANGUAGE_EN],
-                       ICA_MAX_PHRASE, "%s", colour);
         for (size_t i = vocabulary->n_names; i < vocabulary->n; i++) {
             if (strcmp(vocabulary->entries[i].english, colour) == 0) {
                 memcpy(rows + c * vocabulary->dim, vocabulary->embeddings + i * vocabulary->dim,
@@ -405,7 +379,7 @@ enum ica_status ica_theme_tables_read(struct ica_name_tree *tree, const char *da
     status = status ? status : embed_scenes(&reader, err);
     status = status ? status : read_rows(&reader, data_dir, "aspects.tsv", read_aspect_value, err);
     status = status ? status : embed_prompts(&reader, &tree->value_embeddings, err);
-    status = status ? status : read_attributes(&reader, data_dir, err);
+    status = status ? status : read_colours(&reader, data_dir, err);
     ica_table_clear(&reader.table);
     ica_scratch_clear(&scratch);
     return status;

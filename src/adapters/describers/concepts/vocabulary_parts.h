@@ -25,12 +25,20 @@ enum ica_status ica_prompts_look_up(const struct ica_vocabulary *vocabulary,
 
 /* ---- Specific names (specific_names.c) ---- */
 
-/* Make `*out` the everyday tree followed by the specific and deep names. It borrows from that tree
- * and from `memory`. After a failure both are all zero: ICA_EMODEL, ICA_ENOMEM. */
+/* Make `*out` the everyday tree followed by the specific and deep names, with the facets. It
+ * borrows from that tree and from `memory`. After a failure both are all zero: ICA_EMODEL,
+ * ICA_ENOMEM. */
 enum ica_status ica_specific_names_read(const struct ica_name_tree *everyday, const char *data_dir,
                                         struct ica_vector_cache *embeddings,
                                         struct ica_scratch *memory, struct ica_name_tree *out,
                                         struct ica_error *err) ICA_MUST_CHECK;
+
+/* ---- Facets (facet_table.c) ---- */
+
+/* Add the facets to a tree, in `memory`. ICA_EMODEL, ICA_ENOMEM. */
+enum ica_status ica_facets_read(struct ica_name_tree *tree, const char *data_dir,
+                                struct ica_vector_cache *embeddings, struct ica_scratch *memory,
+                                struct ica_error *err) ICA_MUST_CHECK;
 
 /* ---- Themes, conditions, scenes and aspects (theme_tables.c) --------------------------------- */
 

@@ -71,12 +71,22 @@ uint16_t ica_name_find(const struct ica_name_tree *tree, const char *singular, c
     return ICA_NO_NAME;
 }
 
+uint16_t ica_theme_find(const struct ica_name_tree *tree, const char *english)
+{
+    for (uint16_t t = 0; t < tree->n_themes; t++) {
+        if (strcmp(tree->themes[t].names[ICA_LANGUAGE_EN], english) == 0) {
+            return t;
+        }
+    }
+    return ICA_NO_THEME;
+}
+
 void ica_name_tree_clear(struct ica_name_tree *tree)
 {
     free(tree->names);
     free(tree->scene_embeddings);
     free(tree->value_embeddings);
     free(tree->class_names);
-    free(tree->attribute_embeddings);
+    free(tree->colour_embeddings);
     memset(tree, 0, sizeof *tree);
 }

@@ -20,7 +20,7 @@
 #define ICA_PEOPLE_THEME      0
 #define ICA_MAX_THEMES        128
 #define ICA_MAX_ASPECT_VALUES 256
-#define ICA_MAX_ATTRIBUTES    64
+#define ICA_MAX_COLOURS       16
 #define ICA_MAX_BROADER_NAMES 24
 #define ICA_MAX_RARITY        2  /* a specialist's word */
 #define ICA_MAX_PHRASE        48 /* bytes with the final 0 */
@@ -104,20 +104,7 @@ struct ica_aspect_value {
     double floor;
 };
 
-enum ica_attribute_kind {
-    ICA_ATTRIBUTE_COLOUR,
-    ICA_ATTRIBUTE_PATTERN,
-    ICA_ATTRIBUTE_MATERIAL,
-    ICA_ATTRIBUTE_SETTING,
-    ICA_ATTRIBUTE_VIEW,
-    ICA_ATTRIBUTE_KINDS,
-};
-
-/* A row of data/concepts/attributes.tsv. The first rows are those of enum ica_colour_term. */
-struct ica_attribute {
-    char words[ICA_LANGUAGE_COUNT][ICA_MAX_PHRASE];
-    enum ica_attribute_kind kind;
-};
+struct ica_facet;
 
 /* Starts all zero. */
 struct ica_name_tree {
@@ -135,9 +122,15 @@ struct ica_name_tree {
     size_t n_values;
     float *value_embeddings; /* owned */
     struct ica_wording wordings[ICA_LANGUAGE_COUNT];
-    struct ica_attribute attributes[ICA_MAX_ATTRIBUTES];
-    size_t n_attributes;
-    float *attribute_embeddings; /* owned */
+    /* owned: a row for each enum ica_colour_term, then for the colours that only compete */
+    float *colour_embeddings;
+    size_t n_colours;
+    /* These come with the specific names (facets.h): */
+    const struct ica_facet *facets;
+    size_t n_facets;
+    const float *typical_photo; /* the mean of SigLIP's unit embeddings of ordinary photos */
+    const struct ica_facet *uncaptioned; /* its branches get no caption */
+    const struct ica_facet *depictable;  /* its branches have the nouns that a picture may be of */
 };
 
 /* Whether `broader` applies to everything that `name` applies to. */
@@ -148,6 +141,9 @@ bool ica_name_is_broad(const struct ica_name *name);
 
 /* The name with this English singular and phrase, or ICA_NO_NAME. Takes linear time. */
 uint16_t ica_name_find(const struct ica_name_tree *tree, const char *singular, const char *phrase);
+
+/* The theme with this English name, or ICA_NO_THEME. */
+uint16_t ica_theme_find(const struct ica_name_tree *tree, const char *english);
 
 /* Free everything and return to all zero. */
 void ica_name_tree_clear(struct ica_name_tree *tree);

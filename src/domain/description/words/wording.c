@@ -22,11 +22,15 @@ const char *ica_noun_text(const struct ica_noun *noun, bool single)
     return single ? noun->singular : noun->plural;
 }
 
+bool ica_noun_is_plural(const struct ica_noun *noun, bool single)
+{
+    return (!single || has_one_form(noun)) && !is_mass(noun);
+}
+
 const char *ica_forms_text(const struct ica_forms *forms, const struct ica_noun *noun, bool single)
 {
     bool feminine = noun->gender == ICA_GENDER_FEMININE;
-    bool plural = (!single || has_one_form(noun)) && !is_mass(noun);
-    if (plural) {
+    if (ica_noun_is_plural(noun, single)) {
         return feminine ? forms->feminine_plural : forms->masculine_plural;
     }
     return feminine ? forms->feminine : forms->masculine;

@@ -48,6 +48,9 @@ struct ica_wording {
 /* The noun's singular or plural. */
 const char *ica_noun_text(const struct ica_noun *noun, bool single);
 
+/* Whether its adjectives take the plural. */
+bool ica_noun_is_plural(const struct ica_noun *noun, bool single);
+
 /* The form of an adjective that agrees with the noun in gender and number. */
 const char *ica_forms_text(const struct ica_forms *forms, const struct ica_noun *noun, bool single);
 

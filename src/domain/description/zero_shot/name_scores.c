@@ -327,7 +327,7 @@ struct ica_name_scores ica_name_scores_of_classes(const struct ica_scoring *scor
 {
     const struct ica_features *features = scoring->features;
     struct ica_name_scores out = {
-        .attributes = ica_attributes_find(scoring->tree, NULL, &scoring->colours[row]),
+        .colours = ica_subject_colours_find(scoring->tree, NULL, &scoring->colours[row]),
         .is_estimate = true};
     if (has_classes(scoring) && !ica_features_is_blank(features, row)) {
         add_classes(scoring->tree, features->probabilities + row * features->n_classes,
@@ -375,8 +375,8 @@ static void score_image(const struct job *job, size_t row, const float *embeddin
     const struct ica_name_tree *tree = scoring->tree;
     bool is_blank = ica_features_is_blank(scoring->features, row);
     *out = (struct ica_name_scores){
-        .attributes = ica_attributes_find(tree, is_blank ? NULL : scoring->siglip[row],
-                                          &scoring->colours[row]),
+        .colours = ica_subject_colours_find(tree, is_blank ? NULL : scoring->siglip[row],
+                                            &scoring->colours[row]),
         .is_estimate = !scoring->siglip[row]};
     if (is_blank || ica_dot(embedding, embedding, tree->vocabulary->dim) == 0) {
         return;

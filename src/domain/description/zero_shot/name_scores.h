@@ -21,10 +21,10 @@ struct ica_preferred_names {
     const float *embeddings; /* SigLIP's, one unit row per text */
 };
 
-/* A bit for each of the tree's attributes. */
-struct ica_attributes {
-    uint64_t clear;     /* at most one of each kind */
-    uint64_t plausible; /* these, and the colours that come close: navy passes for black or blue */
+/* A bit for each enum ica_colour_term. */
+struct ica_subject_colours {
+    uint16_t clear;     /* at most one */
+    uint16_t plausible; /* this, and the colours that come close: navy passes for black or blue */
 };
 
 struct ica_name_scores {
@@ -36,7 +36,7 @@ struct ica_name_scores {
         uint16_t name;
         float share;
     } preferred[ICA_MAX_PREFERRED];
-    struct ica_attributes attributes;
+    struct ica_subject_colours colours;
     float mean_logit;  /* over all names */
     float clothing;    /* the share of garments, before a person ruled them out */
     float people_odds; /* the log-odds of the classifier of people; 0 for garments */
@@ -76,10 +76,10 @@ enum ica_status ica_name_scores_compute(const struct ica_scoring *scoring,
  * be estimated from. */
 struct ica_name_scores ica_name_scores_of_classes(const struct ica_scoring *scoring, size_t row);
 
-/* The colour, pattern, material, setting and view of an image's subject (attributes.c). Without
- * SigLIP's embedding, only colours are found. */
-struct ica_attributes ica_attributes_find(const struct ica_name_tree *tree, const float *siglip,
-                                          const struct ica_colour_shares *colours);
+/* The colour of an image's subject (subject_colours.c). `siglip` may be NULL. */
+struct ica_subject_colours ica_subject_colours_find(const struct ica_name_tree *tree,
+                                                    const float *siglip,
+                                                    const struct ica_colour_shares *pixels);
 
 /* ---- The steps that a group's mean embedding takes too (group_scores.h) ---- */
 
