@@ -12,13 +12,15 @@
 #include "base/word_list.h"
 #include "domain/vectors/dot.h"
 
-#define N_DETAILS  4
+#define N_DETAILS  5
+#define PER_FACET  2
 #define N_DEPICTED (ICA_MAX_PROPOSALS - N_DETAILS)
 /* A group that has a name of its own loses less by silence than a namesake does. */
 #define MIN_CHANCE      0.7
 #define MIN_LONE_CHANCE 0.85
 #define MIN_PROMISE     0.25 /* the share of that chance that is needed for being encoded */
 #define MIN_CONTRAST    1.0  /* in logits */
+#define CHANCE_CONTRAST 2.0
 /* How much of the neighbours is subtracted from a group, to find what its pictures are of. */
 #define NEIGHBOUR_WEIGHT 0.7
 #define MIN_GAIN         0.1 /* keeps a colour that only the pixels favour worth something */
@@ -27,15 +29,15 @@ enum {
     SURPLUS,  /* its gain, less that of a typical photo: some words suit any image */
     DISTANCE, /* between the two phrases: an odd word moves a phrase far, and gains by chance */
     LEAD,     /* over the other details of its facet; without any, over the words so far */
-    CONTRAST,
-    COLOUR, /* 1 if it is the colour that the members have, by their pixels too */
+    EXCESS,   /* of its contrast over that which namesakes have by chance */
+    COLOUR,   /* 1 if it is the colour that the members have, by their pixels too */
 };
 
 /* A logistic regression from tools/training/fit_details.py, with the intercept last: for shipped
  * embeddings, and for encoded phrases. */
 static const double weights[2][ICA_DETAIL_FEATURES + 1] = {
-    {0.88, -1.35, 0.12, -0.01, 2.71, 3.47},
-    {1.03, -1.10, 0.27, 0.11, 3.21, 1.66},
+    {0.81, -0.99, -0.05, 0.29, 2.57, 2.14},
+    {1.04, -1.04, 0.20, 0.27, 3.06, 1.53},
 };
 
 static double logit(const struct ica_group_view *view, const float *images, const float *text)
@@ -75,7 +77,8 @@ static void measure(const struct ica_group_view *view, struct ica_proposal *one)
     one->features[SURPLUS] = gain - gain_of(view, view->tree->typical_photo, one);
     one->features[DISTANCE] = 10 * sqrt(fmax(0, 2 - 2 * cosine));
     one->features[LEAD] = one->detail && one->detail->embedding ? one->lead : gain;
-    one->features[CONTRAST] = gain - gain_of(view, view->others, one);
+    one->contrast = gain - gain_of(view, view->others, one);
+    one->features[EXCESS] = fmax(0, one->contrast - CHANCE_CONTRAST);
     one->features[COLOUR] = is_their_colour(view, one->detail);
 }
 
@@ -97,13 +100,25 @@ static void decide(const struct ica_group_view *view, struct ica_proposal *one)
         n_better += gain_of(view, view->members[m], one) > 0 || one->features[COLOUR] > 0;
     }
     one->share = (double)n_better / (double)view->n_members;
-    bool is_telling = !view->has_namesakes || one->features[CONTRAST] >= MIN_CONTRAST ||
-                      (facet && facet->is_always_said);
+    bool is_telling =
+        !view->has_namesakes || one->contrast >= MIN_CONTRAST || (facet && facet->is_always_said);
     bool is_true = 2 * one->share > 1 && one->chance >= min_chance(view) &&
                    (one->is_encoded || !facet || !facet->is_state);
-    double gain = fmax(MIN_GAIN, gain_of(view, view->mean, one));
-    one->worth =
-        is_telling && is_true ? one->chance * (gain + fmax(0, one->features[CONTRAST])) : 0;
+    double gains = gain_of(view, view->mean, one) + one->contrast + one->lead;
+    one->worth = is_telling && is_true ? one->chance * fmax(MIN_GAIN, gains) : 0;
+}
+
+/* Any word beats a vague name such as "food", so a caption must beat the group's other names too.
+ */
+static bool beats_names(const struct ica_group_view *view, const float *caption)
+{
+    bool beats = true;
+    for (size_t i = 0; i < view->group->n_candidates; i++) {
+        uint16_t name = view->group->candidates[i].name;
+        const float *other = name < view->tree->n_names ? view->tree->names[name].embedding : NULL;
+        beats &= !other || logit(view, view->mean, caption) > logit(view, view->mean, other);
+    }
+    return beats;
 }
 
 void ica_proposal_weigh(const struct ica_group_view *view, struct ica_proposal *proposal)
@@ -111,6 +126,9 @@ void ica_proposal_weigh(const struct ica_group_view *view, struct ica_proposal *
     measure(view, proposal);
     proposal->chance = chance_of(proposal, proposal->is_encoded);
     decide(view, proposal);
+    if (!proposal->detail && !beats_names(view, proposal->embedding)) {
+        proposal->worth = 0;
+    }
 }
 
 /* ---- Propose ---- */
@@ -166,8 +184,8 @@ static struct ica_proposal with_detail(const struct ica_group_view *view,
     return one;
 }
 
-/* Offer the facet's most promising detail: the one that would be likeliest if the text encoder
- * agreed with its shipped embedding. */
+/* Offer the details that would be likeliest if the text encoder agreed with their shipped
+ * embeddings. Those know only the facet's own noun, so the runner-up may turn out better. */
 static void propose_detail(const struct ica_group_view *view, const struct ica_facet *facet,
                            struct ica_top_k *top)
 {
@@ -178,17 +196,20 @@ static void propose_detail(const struct ica_group_view *view, const struct ica_f
         second = fmax(second, fmin(first, own));
         first = fmax(first, own);
     }
-    struct ica_proposal best = {0};
+    struct ica_proposal best[PER_FACET];
+    struct ica_top_k own_top = {best, 0, PER_FACET, sizeof *best, worthiest_first};
     for (size_t i = 0; i < facet->n_details; i++) {
         struct ica_proposal one = with_detail(view, &facet->details[i]);
         double own = logit(view, view->mean, one.embedding);
         one.lead = own - (own == first ? second : first);
         measure(view, &one);
         one.worth = chance_of(&one, true);
-        best = one.worth > best.worth && may_say(view, one.detail) ? one : best;
+        if (one.worth >= MIN_PROMISE * min_chance(view) && may_say(view, one.detail)) {
+            ica_top_k_offer(&own_top, &one);
+        }
     }
-    if (best.worth >= MIN_PROMISE * min_chance(view)) {
-        ica_top_k_offer(top, &best);
+    for (size_t i = 0; i < own_top.n; i++) {
+        ica_top_k_offer(top, &best[i]);
     }
 }
 

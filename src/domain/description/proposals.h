@@ -5,7 +5,7 @@
 
 #include "domain/description/details.h"
 
-#define ICA_MAX_PROPOSALS 8
+#define ICA_MAX_PROPOSALS 9
 
 /* A group among its namesakes. Everything is borrowed, and the embeddings are SigLIP's. */
 struct ica_group_view {
@@ -32,7 +32,8 @@ struct ica_proposal {
     bool is_encoded;                 /* the embeddings are those of this very noun's phrases */
     /* From ica_proposal_weigh(): */
     double features[ICA_DETAIL_FEATURES];
-    double share; /* of the members that it fits better */
+    double contrast; /* how much less its namesakes gain, in logits */
+    double share;    /* of the members that it fits better */
     double chance;
     double worth; /* 0 if it must not be said */
 };
