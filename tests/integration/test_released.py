@@ -29,7 +29,7 @@ class Data(unittest.TestCase):
             for name in ("models", "weights"):
                 pathlib.Path(data, name).symlink_to(bundled / name)
             tables = shutil.copytree(bundled / "concepts", pathlib.Path(data, "concepts"),
-                                     ignore=shutil.ignore_patterns("attributes.tsv", "specific-names.tsv", "deep-names.tsv", "*-[2-9].i8"))
+                                     ignore=shutil.ignore_patterns("attributes.tsv", "typical-photo.*", "specific-names.tsv", "deep-names.tsv", "*-[2-9].i8"))
             vectors, = tables.glob("*-1.i8")
             vectors.rename(tables / vectors.name.replace("-1.i8", ".i8"))
             for path in tables.glob("words.*.tsv"):

@@ -306,7 +306,8 @@ static void name_group(struct namer *self, size_t c)
     }
 }
 
-/* Fill the evidence with the true names, and the suggestions with the best that were not said. */
+/* Fill the evidence with the true names, and the suggestions with the bare noun and the best names
+ * that were not said. */
 static void list_candidates(const struct namer *self, struct ica_named_group *group,
                             struct ica_description *out)
 {
@@ -322,6 +323,12 @@ static void list_candidates(const struct namer *self, struct ica_named_group *gr
                 evidence->concept, sizeof evidence->concept);
             evidence->weight = candidate->support;
         }
+    }
+    if (group->draft.n_details > 0 && out->has_noun) {
+        const struct ica_draft bare = {group->draft.name, ICA_NO_NAME, ICA_NO_COLOUR,
+                                       .is_single = group->draft.is_single};
+        ica_draft_write(&self->input->scored, self->input->language, bare, out->suggestions[n++],
+                        ICA_MAX_SUGGESTION);
     }
     qsort(group->candidates, group->n_candidates, sizeof *group->candidates,
           ica_candidates_by_worth);

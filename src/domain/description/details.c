@@ -17,7 +17,7 @@
 
 /* The budget of phrases. One takes about half the time of an image. */
 #define MIN_PHRASES       16
-#define IMAGES_PER_PHRASE 5
+#define IMAGES_PER_PHRASE 6
 #define MAX_PHRASES       600
 
 struct ranker {
@@ -155,7 +155,6 @@ static enum ica_status add_best(struct ranker *self, size_t c, struct ica_error 
     if (best && !status) {
         struct ica_description *out = &self->out[c];
         group->draft = best->draft;
-        out->noun = best->draft.name;
         ica_draft_write(names, self->input->language, group->draft, out->text, sizeof out->text);
     }
     return status;

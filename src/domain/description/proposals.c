@@ -58,16 +58,21 @@ static double min_chance(const struct ica_group_view *view)
 
 /* ---- Weigh ---- */
 
+/* What follows the colour that an English pattern begins with, or NULL. */
+static const char *after_colour(const struct ica_group_view *view, const struct ica_detail *detail,
+                                size_t colour)
+{
+    const char *word = view->tree->wordings[ICA_LANGUAGE_EN].colours[colour].masculine;
+    const char *english = detail->patterns[ICA_LANGUAGE_EN];
+    return strncmp(english, word, strlen(word)) == 0 ? english + strlen(word) : NULL;
+}
+
 static bool is_their_colour(const struct ica_group_view *view, const struct ica_detail *detail)
 {
-    if (!detail || view->group->colour == ICA_NO_COLOUR) {
-        return false;
-    }
-    const char *colour =
-        view->tree->wordings[ICA_LANGUAGE_EN].colours[view->group->colour].masculine;
-    const char *english = detail->patterns[ICA_LANGUAGE_EN];
-    return strncmp(english, colour, strlen(colour)) == 0 &&
-           strcmp(english + strlen(colour), " _") == 0;
+    size_t colour = view->group->colour;
+    const char *rest =
+        detail && colour != ICA_NO_COLOUR ? after_colour(view, detail, colour) : NULL;
+    return rest && strcmp(rest, " _") == 0;
 }
 
 static void measure(const struct ica_group_view *view, struct ica_proposal *one)
@@ -158,12 +163,18 @@ static bool repeats(const char *text, const char *words)
     return false;
 }
 
-/* A scene has its setting or action already, but "dogs in the snow" may still be running. */
+/* No second colour is said. A scene has its setting or action already, but "dogs in the snow" may
+ * still be running. */
 static bool may_say(const struct ica_group_view *view, const struct ica_detail *detail)
 {
     uint16_t name = view->group->draft.name;
     const char *english = detail->patterns[ICA_LANGUAGE_EN];
     const char *scene = name == ICA_NO_NAME ? "" : view->tree->names[name].phrases[ICA_LANGUAGE_EN];
+    for (size_t i = 0; i < ICA_COLOUR_COUNT && view->group->draft.colour != ICA_NO_COLOUR; i++) {
+        if (after_colour(view, detail, i)) {
+            return false;
+        }
+    }
     return *detail->patterns[view->language] && !repeats(view->words, english) &&
            (!*scene || *english != '_' || (strstr(english, "ing") && !strstr(scene, "ing")));
 }
