@@ -23,7 +23,6 @@
 #define CHANCE_CONTRAST 2.0
 /* How much of the neighbours is subtracted from a group, to find what its pictures are of. */
 #define NEIGHBOUR_WEIGHT 0.7
-#define MIN_GAIN         0.1 /* keeps a colour that only the pixels favour worth something */
 
 enum {
     SURPLUS,  /* its gain, less that of a typical photo: some words suit any image */
@@ -109,8 +108,8 @@ static void decide(const struct ica_group_view *view, struct ica_proposal *one)
         !view->has_namesakes || one->contrast >= MIN_CONTRAST || (facet && facet->is_always_said);
     bool is_true = 2 * one->share > 1 && one->chance >= min_chance(view) &&
                    (one->is_encoded || !facet || !facet->is_state);
-    double gains = gain_of(view, view->mean, one) + one->contrast + one->lead;
-    one->worth = is_telling && is_true ? one->chance * fmax(MIN_GAIN, gains) : 0;
+    double log_odds = log(one->chance) - log1p(-one->chance);
+    one->worth = is_telling && is_true ? log_odds + fmax(0, one->contrast) : 0;
 }
 
 /* Any word beats a vague name such as "food", so a caption must beat the group's other names too.
