@@ -280,7 +280,7 @@ def draw_sheet(items: list[Item], groups: list[Group], file: pathlib.Path) -> No
 
 
 def print_row(name: str, cells: Matrix) -> None:
-    texts = (f"{value:.3f} ({count:.0f})" + (f" {named:.0%} [{nearest:.0%}] {empty:.0%} {same:.0%}" if named or nearest else "")
+    texts = (f"{value:.3f} ({count:.0f})" + (f" {named:.0%} [{nearest:.0%}] {empty:.0%} {same:.0%}" if named or nearest or empty else "")
              for value, count, named, nearest, empty, same in cells)
     print(f"| {name} | {' | '.join(texts)} |", flush=True)
 

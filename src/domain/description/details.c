@@ -4,21 +4,21 @@
  * Groups that are still namesakes get a second turn, and captions get the last. */
 #include "domain/description/details.h"
 
+#include <math.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "base/log.h"
-#include "base/memory.h"
 #include "base/text.h"
 #include "domain/clustering/index_sort.h"
 #include "domain/description/proposals.h"
 #include "domain/stages.h"
 #include "domain/vectors/dot.h"
 
-/* The budget of phrases. One takes about half the time of an image. */
-#define MIN_PHRASES       16
-#define IMAGES_PER_PHRASE 6
-#define MAX_PHRASES       600
+/* A phrase takes about half the time of an image. Like the number of groups, the budget of phrases
+ * grows with the root of the number of images. */
+#define PHRASES_PER_ROOT 3.4
+#define MAX_PHRASES      600
 
 struct ranker {
     const struct ica_naming_input *input;
@@ -294,7 +294,7 @@ enum ica_status ica_details_add(const struct ica_naming_input *input,
     struct ica_scratch scratch = {0};
     size_t dim = rows->tree->vocabulary->dim;
     size_t n_captions = rows->captions ? input->clustering->n_clusters : 0;
-    size_t budget = ica_size_min(MAX_PHRASES, MIN_PHRASES + input->features->n / IMAGES_PER_PHRASE);
+    size_t budget = (size_t)fmin(MAX_PHRASES, PHRASES_PER_ROOT * sqrt((double)input->features->n));
     struct ranker self = {
         input,
         groups,
