@@ -79,7 +79,8 @@ static enum ica_status encode(struct ranker *self, const char *const texts[], si
     for (size_t i = 0; i < n; i++) {
         size_t length = ica_text_cut(texts[i], ICA_MAX_PHRASE_BYTES);
         size_t row = 0;
-        while (row < phrases->n && strncmp(phrases->texts[row], texts[i], ICA_MAX_PHRASE_BYTES)) {
+        while (row < phrases->n &&
+               strncmp(phrases->texts[row], texts[i], ICA_MAX_PHRASE_BYTES) != 0) {
             row++;
         }
         if (row == phrases->n && ica_phrases_add(phrases, texts[i], length, err)) {
