@@ -128,7 +128,7 @@ static const char *describe(enum ica_language language)
                                            .clustering = &clustering,
                                            .scored = {tree, it.scores, NULL, it.captures,
                                                       it.images[0].id ? it.images : NULL,
-                                                      it.preferred, NULL, it.siglip},
+                                                      it.preferred, NULL, .siglip = it.siglip},
                                            .language = language};
     assert_int_equal(ica_concept_text_describe(&input, NULL, it.out, NULL), ICA_OK);
     texts[0] = '\0';

@@ -165,6 +165,7 @@ static void take_name(const struct namer *self, size_t c, const struct ica_candi
 {
     struct ica_named_group *group = &self->groups[c];
     struct ica_description *out = &self->out[c];
+    assert(self->tree->names);
     const struct ica_name *name =
         candidate->name < self->tree->n_names ? &self->tree->names[candidate->name] : NULL;
     self->is_taken[candidate->name] = true;
