@@ -69,6 +69,17 @@ bool ica_miniature_load(const struct ica_miniature *miniature, struct ica_miniat
 struct ica_miniature_level ica_miniature_level(const struct ica_miniature *miniature,
                                                unsigned level);
 
+#define ICA_N_TURNS    8 /* bit 0 mirrors x, bit 1 mirrors y, bit 2 swaps them */
+#define ICA_TURN_SWAPS 4
+
+/* Where sample x, y of a turned picture of that size is in the unturned one. */
+static inline int ica_turned_index(int x, int y, int width, int height, unsigned turn)
+{
+    x = turn & 1 ? width - 1 - x : x;
+    y = turn & 2 ? height - 1 - y : y;
+    return turn & ICA_TURN_SWAPS ? x * height + y : y * width + x;
+}
+
 /* Accepts an all-zero struct. */
 void ica_miniature_clear(struct ica_miniature *miniature);
 

@@ -9,9 +9,6 @@
 #include <math.h>
 #include <stdlib.h>
 
-#define N_ORIENTATIONS 8 /* bit 0 mirrors x, bit 1 mirrors y, bit 2 swaps them */
-#define SWAPS          4
-
 /* These thresholds are heuristics, not fitted to data. */
 #define MAX_TONE_GAP   1.5
 #define MAX_MEAN_GAP   1.5 /* mean brightness difference that re-encoding may cause */
@@ -89,26 +86,18 @@ static bool is_plain(const struct ica_miniature *miniature)
     return ica_picture_tone(miniature).deviation < MIN_DEVIATION;
 }
 
-/* Where sample x, y of a turned picture of that size is in the unturned one. */
-static int oriented_index(int x, int y, int width, int height, unsigned orientation)
-{
-    x = orientation & 1 ? width - 1 - x : x;
-    y = orientation & 2 ? height - 1 - y : y;
-    return orientation & SWAPS ? x * height + y : y * width + x;
-}
-
 static double distance_at(const struct ica_miniature *a, const struct ica_miniature *b,
                           unsigned orientation)
 {
     int sum = 0;
-    if (a->width != (orientation & SWAPS ? b->height : b->width) ||
-        a->height != (orientation & SWAPS ? b->width : b->height)) {
+    if (a->width != (orientation & ICA_TURN_SWAPS ? b->height : b->width) ||
+        a->height != (orientation & ICA_TURN_SWAPS ? b->width : b->height)) {
         return HUGE_VAL;
     }
     for (int y = 0; y < a->height; y++) {
         for (int x = 0; x < a->width; x++) {
             int gap = abs(a->samples[y * a->width + x] -
-                          b->samples[oriented_index(x, y, a->width, a->height, orientation)]);
+                          b->samples[ica_turned_index(x, y, a->width, a->height, orientation)]);
             if (gap > MAX_SAMPLE_GAP) {
                 return HUGE_VAL;
             }
@@ -123,7 +112,7 @@ double ica_picture_distance(const struct ica_miniature *a, const struct ica_mini
     double least = HUGE_VAL;
     double colours = colour_gap(a, b);
     for (unsigned orientation = 0;
-         orientation < N_ORIENTATIONS && least > 0 && colours <= MAX_COLOUR_GAP; orientation++) {
+         orientation < ICA_N_TURNS && least > 0 && colours <= MAX_COLOUR_GAP; orientation++) {
         least = fmin(least, distance_at(a, b, orientation));
     }
     bool is_near = least <= MAX_MEAN_GAP && (least + colours <= 0 || !is_plain(a));
@@ -180,7 +169,7 @@ static void sample_whole(const struct ica_miniature *picture, unsigned orientati
     out->side = side;
     for (int i = 0; i < side * side; i++) {
         out->values[i] =
-            upright.values[oriented_index(i % side, i / side, side, side, orientation)];
+            upright.values[ica_turned_index(i % side, i / side, side, side, orientation)];
     }
 }
 
@@ -282,7 +271,8 @@ static double fit_part(const struct ica_miniature *whole, const struct ica_minia
                        unsigned orientation, struct window *window)
 {
     double shape = (double)part->width / part->height;
-    double ratio = (orientation & SWAPS ? 1 / shape : shape) * whole->height / whole->width;
+    double ratio =
+        (orientation & ICA_TURN_SWAPS ? 1 / shape : shape) * whole->height / whole->width;
     struct grid wanted;
     *window = (struct window){.span = {fmin(1, ratio), fmin(1, 1 / ratio)}};
     sample_whole(part, orientation, COARSE, &wanted);
@@ -331,7 +321,7 @@ double ica_picture_edit_score(const struct ica_miniature *a, const struct ica_mi
     if (is_plain(a) && is_plain(b)) {
         return colour_gap(a, b) <= MAX_PLAIN_GAP;
     }
-    for (unsigned i = 0; i < 2 * N_ORIENTATIONS && best < GOOD_SCORE; i++) {
+    for (unsigned i = 0; i < 2 * ICA_N_TURNS && best < GOOD_SCORE; i++) {
         struct window window;
         double score = i % 2 ? fit_part(b, a, i / 2, &window) : fit_part(a, b, i / 2, &window);
         best_window = score > best ? window : best_window;

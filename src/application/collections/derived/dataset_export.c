@@ -9,6 +9,7 @@
 #include "application/collections/collection_result.h"
 #include "application/collections/derived/clean_up.h"
 #include "application/collections/derived/folder_labels.h"
+#include "application/collections/derived/turned_leaks.h"
 #include "base/memory.h"
 #include "base/text.h"
 
@@ -158,6 +159,51 @@ static enum ica_status mark_duplicates(struct ica_dataset *dataset,
                : ICA_OK;
 }
 
+static bool may_leak(const struct ica_sample *sample)
+{
+    return !sample->omission || sample->omission == ICA_OMIT_LEAK ||
+           sample->omission == ICA_OMIT_DUPLICATE;
+}
+
+static void mark_leak(struct ica_sample *sample, size_t set, const struct ica_dataset_query *query)
+{
+    sample->is_leak = true;
+    sample->duplicate_set = sample->duplicate_set ? sample->duplicate_set : set;
+    if (query->drops_leaks && sample->is_training) {
+        sample->omission = ICA_OMIT_LEAK;
+    }
+}
+
+/* Such a copy joins the set of its original. */
+static enum ica_status mark_turned_leaks(struct ica_dataset *dataset,
+                                         struct ica_collections *collections,
+                                         const struct ica_snapshot *snapshot,
+                                         const struct ica_dataset_query *query,
+                                         const struct ica_monitor *monitor, struct ica_error *err)
+{
+    size_t *copies;
+    size_t n_sets = 0;
+    enum ica_status status =
+        ica_turned_leaks_find(&copies, dataset, collections, snapshot, monitor, err);
+    for (size_t i = 0; i < dataset->n; i++) {
+        size_t set = dataset->samples[i].duplicate_set;
+        n_sets = set > n_sets ? set : n_sets;
+    }
+    for (size_t i = 0; i < dataset->n && !status; i++) {
+        struct ica_sample *a = &dataset->samples[i];
+        struct ica_sample *b = copies[i] < dataset->n ? &dataset->samples[copies[i]] : NULL;
+        if (b && may_leak(a) && may_leak(b)) {
+            size_t set = a->duplicate_set   ? a->duplicate_set
+                         : b->duplicate_set ? b->duplicate_set
+                                            : ++n_sets;
+            mark_leak(a, set, query);
+            mark_leak(b, set, query);
+        }
+    }
+    free(copies);
+    return status;
+}
+
 enum ica_status ica_dataset_export_plan(struct ica_dataset *out,
                                         struct ica_collections *collections,
                                         const struct ica_snapshot *snapshot,
@@ -167,6 +213,9 @@ enum ica_status ica_dataset_export_plan(struct ica_dataset *out,
     enum ica_status status = ica_corrected_labels_find(out, collections, snapshot, monitor, err);
     status = status ? status : check_split(out, query->split, err);
     status = status ? status : mark_duplicates(out, collections, snapshot, query, monitor, err);
+    if (!status && out->has_splits) {
+        status = mark_turned_leaks(out, collections, snapshot, query, monitor, err);
+    }
     return status ? status : ica_dataset_name_targets(out, err);
 }
 
