@@ -342,6 +342,18 @@ bool ica_path_is_folder(const char *path)
     return stat(path, &st) == 0 && S_ISDIR(st.st_mode);
 }
 
+bool ica_path_exists(const char *path)
+{
+    struct stat st;
+    return lstat(path, &st) == 0 || errno != ENOENT;
+}
+
+bool ica_file_has_hash(const char *path, const char *sha256)
+{
+    char found[ICA_SHA256_TEXT_SIZE];
+    return !ica_file_hash(path, found, NULL) && strcmp(found, sha256) == 0;
+}
+
 bool ica_path_is_link(const char *path)
 {
     struct stat st;

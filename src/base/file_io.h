@@ -56,6 +56,9 @@ struct ica_file_stamp ica_file_stamp(const char *path);
 enum ica_status ica_file_hash(const char *path, char text[ICA_SHA256_TEXT_SIZE],
                               struct ica_error *err) ICA_MUST_CHECK;
 
+/* False also if the file cannot be read. */
+bool ica_file_has_hash(const char *path, const char *sha256);
+
 #define ICA_FINGERPRINT_BYTES (1 << 20)
 
 /* Recognises an open file that is too large to read. Up to ICA_FINGERPRINT_BYTES it is the SHA-256;
@@ -100,6 +103,9 @@ enum ica_status ica_file_replace_private(const char *path, const void *bytes, si
 bool ica_path_is_folder(const char *path);
 
 bool ica_path_is_link(const char *path);
+
+/* True also for a broken link, and if it cannot be told. */
+bool ica_path_exists(const char *path);
 
 /* ---- Temporary files (temporary_file.c) ----
  * Unlinked temporary files, which disappear when closed, however the program ends. */

@@ -25,8 +25,9 @@ static const char run_options[] =
 static const char engine_and_run_options[] = "model";
 static const char of_engines_and_vectors[] = "threads";
 /* Options that only make sense on the command line. */
-static const char of_nobody[] = "format gallery copy-to link-to quiet config version help "
-                                "collections blobs grouping server key-file";
+static const char of_nobody[] =
+    "format gallery copy-to link-to quiet config version help "
+    "collections blobs grouping server key-file move-to move-back dry-run";
 
 static bool is_grouping_option(const struct ica_option *option)
 {

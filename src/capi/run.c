@@ -3,6 +3,7 @@
 #include <math.h>
 #include <stdlib.h>
 
+#include "adapters/metadata/group_list/group_list.h"
 #include "adapters/metadata/takeout/takeout_json.h"
 #include "adapters/metadata/xmp/xmp_sidecar.h"
 #include "capi/capi.h"
@@ -78,6 +79,7 @@ int icai_run_open(struct icai_run **out, struct icai_engine *engine, enum icai_p
     if (!status && *run->settings.base.like) {
         run->like.examples.monitor = &run->monitor.base;
         run->like.examples.takeout = ica_takeout_json_read;
+        run->like.tables = &ica_group_list;
         status = ica_like_open(&run->like, &run->engine, &run->settings.base, &reason);
     }
     if (!status) {

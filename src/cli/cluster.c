@@ -15,6 +15,8 @@
 #include "cli/like.h"
 #include "cli/listing.h"
 #include "cli/progress.h"
+#include "cli/sorting/moving.h"
+#include "cli/sorting/sorted_target.h"
 #include "exports/copy_inspection.h"
 #include "exports/sidecars.h"
 
@@ -23,6 +25,7 @@ struct job {
     struct ica_engine engine;
     struct ica_feed feed;
     struct ica_like like;
+    struct ica_sorted_target target;
     struct ica_sidecars sidecars;
     struct ica_progress progress;
     struct ica_run *run;
@@ -109,6 +112,12 @@ static enum ica_status learn(struct job *job, struct ica_settings *settings, str
     return status;
 }
 
+/* A target's own folders are learnt while choosing among them. */
+static const struct ica_learnt_classes *classes_of(const struct job *job)
+{
+    return *job->settings->like && !job->target.is_examples ? &job->like.classes : NULL;
+}
+
 static enum ica_status run(struct job *job, const struct ica_output *output, struct ica_error *err)
 {
     struct ica_grouping_options grouping = job->settings->grouping;
@@ -121,7 +130,7 @@ static enum ica_status run(struct job *job, const struct ica_output *output, str
         ica_cluster_run_open(&job->run, &job->engine, job->settings, thumbnail_side,
                              &job->feed.files, &job->progress.monitor, err);
     if (!status) {
-        ica_run_set_classes(job->run, *job->settings->like ? &job->like.classes : NULL);
+        ica_run_set_classes(job->run, classes_of(job));
         ica_run_expect(job->run, &grouping, ica_feed_count_images(&job->feed));
         status = ica_run_reserve(job->run, ica_feed_count_images(&job->feed), err);
         status = status ? status : ica_feed_run(&job->feed, &job->engine, job->run, err);
@@ -135,7 +144,10 @@ static enum ica_status run(struct job *job, const struct ica_output *output, str
     }
     if (!status) {
         status = job->is_by_person ? finish_by_person(job, err)
-                                   : ica_run_finish(job->run, &grouping, &job->result, err);
+                 : job->target.is_sorted
+                     ? ica_sorted_target_finish(&job->target, job->run, &job->feed, &grouping,
+                                                &job->result, err)
+                     : ica_run_finish(job->run, &grouping, &job->result, err);
     }
     if (!status) {
         ica_feed_give_skipped(&job->feed, &job->result);
@@ -150,61 +162,101 @@ static enum ica_status run(struct job *job, const struct ica_output *output, str
     return status;
 }
 
-enum ica_status ica_command_cluster(struct ica_program *program,
-                                    const struct ica_settings *settings, struct ica_error *err)
+/* Find the files, and learn all that their groups depend on. */
+static enum ica_status prepare(struct job *job, struct ica_program *program,
+                               struct ica_settings *settings, struct ica_error *err)
+{
+    enum ica_status status =
+        ica_feed_find(&job->feed, settings, settings->paths, settings->n_paths, err);
+    if (!status) {
+        status = open_engine(job, program, settings, err);
+        job->engine.has_siglip_stage = true;
+    }
+    if (!status && (classes_of(job) || *settings->save_classifier)) {
+        status = learn(job, settings, err);
+    }
+    if (!status && job->target.is_sorted) {
+        status = ica_sorted_target_choose(&job->target, &job->engine, &job->feed, classes_of(job),
+                                          &job->progress, err);
+    }
+    return status || !job->is_by_person ? status
+                                        : ica_person_groups_prepare(&job->engine, false, NULL, err);
+}
+
+static enum ica_status deliver(struct job *job, const struct ica_output *output,
+                               struct ica_error *err)
+{
+    const struct ica_settings *settings = output->settings;
+    enum ica_status status = ica_copies_inspect(&job->result, job->feed.names, false, err);
+    status = status ? status
+                    : ica_output_enlarge(output, &job->result, &job->engine, &job->feed.files,
+                                         &job->progress, err);
+    if (status) {
+        return status;
+    }
+    const struct ica_export_sources sources = {
+        .result = &job->result,
+        .files = job->feed.names,
+        .found = &job->feed.found,
+        .withheld = {.paths = job->feed.private_paths, .n = job->feed.n_private},
+        .takeout = job->feed.takeout,
+        .additions = job->target.is_sorted ? &job->target.additions : NULL,
+        .skips_strays = settings->skip_screenshots,
+        .by_theme = settings->theme_folders};
+    status = ica_output_write(output, &job->result, &sources, &job->progress, err);
+    if (status != ICA_ECANCELLED && !settings->quiet) {
+        ica_output_warn(output, &job->result, job->feed.found.n_repeated);
+    }
+    return status;
+}
+
+static enum ica_status cluster(struct ica_program *program, const struct ica_settings *settings,
+                               struct ica_error *err)
 {
     struct ica_settings settled = *settings;
     struct job job = {.settings = &settled,
                       .is_by_person = strstr(settings->grouping.by, ICA_BY_PERSON) != NULL,
                       .feed.takeout = program->takeout,
                       .like.examples.takeout = program->takeout,
+                      .like.tables = program->group_list,
                       .sidecars.readers = {program->sidecar, program->takeout}};
     struct ica_output output = {0};
-    ica_interrupt_watch();
     enum ica_status status = job.is_by_person ? settle_by_person(&settled, err) : ICA_OK;
-    status = status ? status : ica_output_prepare(&output, program->reports, settings, false, err);
-    if (!status) {
-        status = ica_feed_find(&job.feed, settings, settings->paths, settings->n_paths, err);
-    }
-    if (!status) {
-        status = open_engine(&job, program, settings, err);
-        job.engine.has_siglip_stage = true;
-    }
-    if (!status && *settings->like) {
-        status = learn(&job, &settled, err);
-    }
-    if (!status && job.is_by_person) {
-        status = ica_person_groups_prepare(&job.engine, false, NULL, err);
-    }
-    if (!status) {
-        status = run(&job, &output, err);
-    }
-    if (!status) {
-        status = ica_copies_inspect(&job.result, job.feed.names, false, err);
-    }
-    if (!status) {
-        status = ica_output_enlarge(&output, &job.result, &job.engine, &job.feed.files,
-                                    &job.progress, err);
-    }
-    if (!status) {
-        const struct ica_export_sources sources = {
-            .result = &job.result,
-            .files = job.feed.names,
-            .found = &job.feed.found,
-            .withheld = {.paths = job.feed.private_paths, .n = job.feed.n_private},
-            .takeout = program->takeout,
-            .skips_strays = settings->skip_screenshots,
-            .by_theme = settings->theme_folders};
-        status = ica_output_write(&output, &job.result, &sources, &job.progress, err);
-        if (status != ICA_ECANCELLED && !settings->quiet) {
-            ica_output_warn(&output, &job.result, job.feed.found.n_repeated);
+    status = status ? status : ica_sorted_target_open(&job.target, settings, err);
+    status =
+        status ? status
+               : ica_output_prepare(&output, program->reports, settings, job.target.is_sorted, err);
+    output.marks_target = job.target.is_own;
+    status = status ? status : prepare(&job, program, &settled, err);
+    status = status ? status : run(&job, &output, err);
+    status = status ? status : deliver(&job, &output, err);
+    if (job.feed.has_no_images && *settings->move_to && job.target.is_sorted) {
+        if (!settings->quiet) { /* an inbox that was emptied is no fault */
+            ica_complain("there is no image to move");
         }
-    }
-    if (!status && !job.is_by_person && !*settings->like) {
+        status = ICA_OK;
+    } else if (!status && !job.is_by_person && !*settings->like && !settings->dry_run) {
         program->hint(program, settings);
     }
     ica_result_clear(&job.result);
+    ica_sorted_target_clear(&job.target);
     ica_like_clear(&job.like);
     ica_feed_clear(&job.feed);
     return status;
+}
+
+enum ica_status ica_command_cluster(struct ica_program *program,
+                                    const struct ica_settings *settings, struct ica_error *err)
+{
+    bool has_resumed = false;
+    ica_interrupt_watch();
+    enum ica_status status = settings->dry_run
+                                 ? ica_format_check(settings, "--dry-run", ICA_LISTING_FORMATS, err)
+                                 : ICA_OK;
+    if (status || *settings->move_back) {
+        return status ? status : ica_moving_undo(settings, err);
+    }
+    status = ica_moving_resume(settings, &has_resumed, err);
+    bool is_done = has_resumed && settings->grouping.clustering.strategy == ICA_STRATEGY_EVENTS;
+    return status || is_done ? status : cluster(program, settings, err);
 }

@@ -14,7 +14,10 @@
 #include "cli/interrupt.h"
 #include "cli/output_file.h"
 #include "cli/skipped.h"
+#include "cli/sorting/moving.h"
 #include "cli/table.h"
+#include "exports/copy_inspection.h"
+#include "support/files/system_folder.h"
 
 #define TABLE            "table"
 #define GALLERY          "html"
@@ -51,7 +54,11 @@ enum ica_status ica_output_prepare(struct ica_output *output,
     if (!output->report && strcmp(settings->format, TABLE) != 0) {
         return unknown_format(reports, settings->format, err);
     }
-    if (*settings->gallery) {
+    const char *folder = ica_folders_wanted(settings, NULL).path;
+    if (settings->dry_run && !ica_path_exists(folder)) {
+        return ica_output_check(folder, ICA_OUTPUT_FOLDER, err);
+    }
+    if (*settings->gallery && !settings->dry_run) {
         output->gallery = ica_report_find(reports, GALLERY);
         enum ica_status status =
             output->gallery ? ica_output_check(settings->gallery, "html", err)
@@ -60,7 +67,6 @@ enum ica_status ica_output_prepare(struct ica_output *output,
             return ica_error_prefix(err, status, "--gallery %.200s: ", settings->gallery);
         }
     }
-    const char *folder = ica_folders_wanted(settings, NULL).path;
     return *folder ? ica_folders_prepare(folder, !has_classes, err) : ICA_OK;
 }
 
@@ -219,11 +225,49 @@ static enum ica_status print(const struct ica_output *output, const struct ica_r
     return status;
 }
 
+static void tell_annotations(const struct ica_folder_plan *plan)
+{
+    size_t n = 0;
+    for (size_t i = 0; i < plan->n_files; i++) {
+        n += !plan->files[i].upload && ica_has_annotation_files(plan->files[i].path, true);
+    }
+    ica_skipped_tell_annotations(n);
+}
+
+static enum ica_status fill(const struct ica_output *output, struct ica_folder_plan *plan,
+                            struct ica_progress *progress, struct ica_error *err)
+{
+    const struct ica_settings *settings = output->settings;
+    const struct ica_folders folders = ica_folders_wanted(settings, progress);
+    if (!*folders.path) {
+        return ICA_OK;
+    }
+    if (!settings->quiet) {
+        ica_progress_erase(progress);
+        tell_annotations(plan);
+    }
+    plan->sources.target = folders.path;
+    plan->sources.is_linked = folders.link;
+    if (settings->dry_run) {
+        return ica_dry_run_print(settings, plan, err);
+    }
+    /* A first run of copies is marked last: until then, the same command resumes it. Without the
+     * mark, a later run only asks for --like. */
+    if (output->marks_target && (folders.moves || plan->sources.additions)) {
+        (void)ica_sorted_folder_mark(folders.path, true);
+    }
+    enum ica_status status = folders.moves ? ica_moving_run(settings, plan, progress, err)
+                                           : ica_folders_fill(&folders, plan, err);
+    if (!status && output->marks_target) {
+        (void)ica_sorted_folder_mark(folders.path, true);
+    }
+    return status;
+}
+
 enum ica_status ica_output_write(const struct ica_output *output, const struct ica_result *result,
                                  const struct ica_export_sources *sources,
                                  struct ica_progress *progress, struct ica_error *err)
 {
-    const struct ica_folders folders = ica_folders_wanted(output->settings, progress);
     struct ica_folder_plan plan = {0};
     struct ica_error not_filled = {0};
     struct ica_buffer videos = {.max_bytes = MAX_REPORT_BYTES};
@@ -238,9 +282,8 @@ enum ica_status ica_output_write(const struct ica_output *output, const struct i
     if (!status && plan.videos.n > 0) {
         status = ica_folder_plan_list(&plan, add_video, &videos, err);
     }
-    enum ica_status filled =
-        !status && *folders.path ? ica_folders_fill(&folders, &plan, &not_filled) : ICA_OK;
-    if (!status && filled != ICA_ECANCELLED) {
+    enum ica_status filled = status ? ICA_OK : fill(output, &plan, progress, &not_filled);
+    if (!status && filled != ICA_ECANCELLED && !output->settings->dry_run) {
         status = write_gallery(output, result, &videos, err);
         status = status ? status : print(output, result, &videos, err);
     }

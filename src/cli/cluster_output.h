@@ -20,6 +20,7 @@ struct ica_output {
      * paths. */
     const char *folder;
     const struct ica_collection_image *const *stored; /* a collection's images, per row */
+    bool marks_target; /* later runs may add to the folder that is filled */
 };
 
 /* Check, before any work is done, that the result can go where the settings say; makes the folder

@@ -37,9 +37,11 @@ const struct ica_command_info ica_commands[ICA_COMMAND_COUNT] = {
                  {.name = "format", .help = "output format: table, json, ndjson, csv, "
                                             "csv-excel, html, coco or fiftyone"},
                  {.name = "gallery"},
-                 {.name = "copy-to", .help = "copy the images into DIR (new or empty), one "
-                                             "folder per group"},
-                 {.name = "link-to"}, {.name = "quiet"}}},
+                 {.name = "copy-to", .help = "copy the images into DIR, one folder per group; "
+                                             "later runs add to it"},
+                 {.name = "link-to"}, {.name = "move-to", .help = "like --copy-to, but move the files"},
+                 {.name = "dry-run", .help = "only list what would be copied or moved"},
+                 {.name = "quiet"}}},
 
     [ICA_COMMAND_EMBED] =
     {.name = "embed", .arguments = "PATH...", .takes_arguments = true,

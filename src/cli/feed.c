@@ -32,8 +32,9 @@ static enum ica_status read_again(struct ica_file_source *self, size_t file,
 }
 
 /* The message when the folders hold nothing to group. */
-static enum ica_status nothing_found(const struct ica_feed *feed, struct ica_error *err)
+static enum ica_status nothing_found(struct ica_feed *feed, struct ica_error *err)
 {
+    feed->has_no_images = true;
     char kinds[ICA_SKIPPED_TEXT_SIZE];
     struct ica_format_counts counts = ica_skipped_counts(feed->skipped, feed->n_skipped);
     const char *hint = feed->found.n_excluded > 0  ? " Check the --exclude patterns."
@@ -84,35 +85,50 @@ static enum ica_status ignore_private(struct ica_feed *feed, struct ica_error *e
     return status;
 }
 
+static enum ica_status begin(struct ica_feed *feed, const struct ica_settings *settings,
+                             const char *first_path, struct ica_error *err)
+{
+    feed->settings = settings;
+    feed->first_path = first_path;
+    feed->files = (struct ica_file_source){
+        .read = read_again,
+        .max_file_bytes = (size_t)settings->max_file_size_bytes,
+    };
+    feed->names = ica_array_new(feed->found.n_items, sizeof *feed->names);
+    return feed->names ? ICA_OK : ica_error_nomem(err, "the list of files");
+}
+
+enum ica_status ica_feed_list(struct ica_feed *feed, const struct ica_settings *settings,
+                              struct ica_found files[], size_t n, struct ica_error *err)
+{
+    feed->found = (struct ica_found_list){.items = files, .n_items = n};
+    feed->borrows_files = true;
+    return begin(feed, settings, files[0].path, err);
+}
+
 enum ica_status ica_feed_find(struct ica_feed *feed, const struct ica_settings *settings,
                               char *const paths[], size_t n_paths, struct ica_error *err)
 {
+    const char *target = ica_folders_wanted(settings, NULL).path;
     const struct ica_walk_options options = {
         .recursive = settings->recursive,
         .once = !feed->every_name,
         .max_files = MAX_FOUND_FILES,
         .excluded = &settings->excluded,
-        .target = ica_folders_wanted(settings, NULL).path,
+        .target = target,
+        .skips_sorted = *target && settings->command == ICA_COMMAND_CLUSTER,
         .monitor = feed->monitor ? feed->monitor : &ica_interrupt_monitor,
     };
-    feed->settings = settings;
-    feed->first_path = paths[0];
-    feed->files = (struct ica_file_source){
-        .read = read_again,
-        .max_file_bytes = (size_t)settings->max_file_size_bytes,
-    };
     enum ica_status status = ica_walk(&options, paths, n_paths, &feed->found, err);
+    status = status ? status : begin(feed, settings, paths[0], err);
     if (status) {
         return status;
     }
     if (!settings->quiet) {
         ica_skipped_tell_folders(feed->found.n_left_out, feed->found.left_out);
+        ica_skipped_tell_sorted(feed->found.n_sorted, feed->found.sorted);
     }
     feed->n_others = feed->found.n_skipped;
-    feed->names = ica_array_new(feed->found.n_items, sizeof *feed->names);
-    if (!feed->names) {
-        return ica_error_nomem(err, "the list of files");
-    }
     return feed->found.n_items > 0 ? ignore_private(feed, err) : nothing_found(feed, err);
 }
 
@@ -231,6 +247,24 @@ static enum ica_status add_file(struct ica_feed *feed, const struct ica_engine *
     return with_limit(status, err);
 }
 
+bool ica_feed_takes(const struct ica_feed *feed, const struct ica_engine *engine,
+                    const struct ica_found *found)
+{
+    if (found->failure || found->is_ignored) {
+        return false;
+    }
+    if (feed->settings->videos && ica_is_video_name(found->path)) {
+        return found->is_video;
+    }
+    struct ica_buffer head = {.max_bytes = ICA_CODEC_SNIFF_BYTES};
+    bool is_image =
+        found->named ||
+        (!ica_file_read_head(found->path, head.max_bytes, &head, NULL) &&
+         !ica_is_no_image(engine, (const uint8_t *)ica_buffer_text(&head), head.size, NULL));
+    ica_buffer_clear(&head);
+    return is_image;
+}
+
 size_t ica_feed_count_images(const struct ica_feed *feed)
 {
     size_t n = 0;
@@ -280,7 +314,9 @@ void ica_feed_clear(struct ica_feed *feed)
         free(feed->skipped[i].path_bytes);
     }
     free(feed->skipped);
-    ica_found_list_clear(&feed->found);
+    if (!feed->borrows_files) {
+        ica_found_list_clear(&feed->found);
+    }
     free(feed->names);
     free(feed->private_paths);
     *feed = (struct ica_feed){0};

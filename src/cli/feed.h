@@ -38,6 +38,8 @@ struct ica_feed {
     size_t n_skipped;
     size_t capacity;
     size_t n_others;
+    bool has_no_images; /* that is why it has failed */
+    bool borrows_files; /* `found` is from ica_feed_list() */
 };
 
 /* Find the files at `paths`, and report skipped folders. Borrows `settings` and `paths`. Fails with
@@ -45,6 +47,15 @@ struct ica_feed {
 enum ica_status ica_feed_find(struct ica_feed *feed, const struct ica_settings *settings,
                               char *const paths[], size_t n_paths,
                               struct ica_error *err) ICA_MUST_CHECK;
+
+/* Instead of finding files, borrow `n` that were found before, at least one. ICA_ENOMEM. */
+enum ica_status ica_feed_list(struct ica_feed *feed, const struct ica_settings *settings,
+                              struct ica_found files[], size_t n,
+                              struct ica_error *err) ICA_MUST_CHECK;
+
+/* Whether ica_feed_run() would give this file to a run as an image or a video. */
+bool ica_feed_takes(const struct ica_feed *feed, const struct ica_engine *engine,
+                    const struct ica_found *found);
 
 /* How many of the files that were found seem to be images, by their names. */
 size_t ica_feed_count_images(const struct ica_feed *feed);

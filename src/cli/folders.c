@@ -24,6 +24,8 @@
 #include "cli/output_file.h"
 #include "exports/confined_path.h"
 #include "exports/copy_file.h"
+#include "exports/moves/folder_moves.h"
+#include "exports/moves/move_journal.h"
 #include "support/files/system_folder.h"
 
 #define MAX_NAMED 10
@@ -40,9 +42,13 @@ struct ica_folders ica_folders_wanted(const struct ica_settings *settings,
                                       struct ica_progress *progress)
 {
     bool link = *settings->link_to;
+    bool moves = settings->command == ICA_COMMAND_CLUSTER && *settings->move_to;
     return (struct ica_folders){
-        .path = link ? settings->link_to : settings->copy_to,
+        .path = link    ? settings->link_to
+                : moves ? settings->move_to
+                        : settings->copy_to,
         .link = link,
+        .moves = moves,
         .numbered = settings->numbered,
         .is_export = settings->command == ICA_COMMAND_COLLECTIONS,
         .quiet = settings->quiet,
@@ -60,7 +66,8 @@ struct contents {
 static bool is_nothing(const char *name)
 {
     return strcmp(name, ".") == 0 || strcmp(name, "..") == 0 || strcmp(name, ".DS_Store") == 0 ||
-           ica_is_system_folder(name);
+           strcmp(name, ICA_SORTED_MARK) == 0 || strcmp(name, ICA_MOVE_JOURNAL_NAME) == 0 ||
+           strcmp(name, ICA_MOVING_MARK) == 0 || ica_is_system_folder(name);
 }
 
 /* Whether ica_folders_fill() makes such names. */
@@ -126,10 +133,48 @@ static enum ica_status make_target(const char *path, struct contents *contents,
     return status ? ica_error_prefix(err, status, "Folder %.300s: ", path) : ICA_OK;
 }
 
-static enum ica_status refuse_target(const char *path, struct ica_error *err)
+enum ica_status ica_target_refuse(const char *path, struct ica_error *err)
 {
     return ica_error_set(err, ICA_EINVALID,
                          "Folder %.300s is not empty. Choose a new or empty folder.", path);
+}
+
+/* Output without a mark is recognised by its first group, since users number their folders too. */
+static bool lacks_first_group(int parent, const char *name)
+{
+    struct contents theme;
+    size_t n = strspn(name, "0");
+    return (n < ICA_MIN_FOLDER_DIGITS || (name[n] && name[n] != ' ')) &&
+           (is_group_name(name) || look_into(parent, name, lacks_first_group, &theme, NULL) ||
+            theme.is_grouped);
+}
+
+static bool is_unclustered_folder(int parent, const char *name)
+{
+    (void)parent;
+    return strcmp(name, ICA_UNCLUSTERED_FOLDER) == 0;
+}
+
+static bool holds_only(const char *path, bool (*is_such)(int parent, const char *name))
+{
+    struct contents contents;
+    return !look_into(AT_FDCWD, path, is_such, &contents, NULL) && contents.is_grouped;
+}
+
+enum ica_target_state ica_target_state(const char *path)
+{
+    struct contents contents;
+    if (look_into(AT_FDCWD, path, is_group_or_theme_folder, &contents, NULL) || contents.n == 0) {
+        return ICA_TARGET_EMPTY;
+    }
+    if (ica_is_sorted_folder(path)) {
+        return ICA_TARGET_SORTED;
+    }
+    return contents.is_unfinished ? ICA_TARGET_UNFINISHED
+           : contents.is_grouped &&
+                   (!holds_only(path, lacks_first_group) || holds_only(path, is_unclustered_folder))
+               ? ICA_TARGET_SORTED
+               : ICA_TARGET_OTHER;
 }
 
 enum ica_status ica_folders_prepare(const char *path, bool in_groups, struct ica_error *err)
@@ -138,14 +183,14 @@ enum ica_status ica_folders_prepare(const char *path, bool in_groups, struct ica
     enum ica_status status = make_target(path, &contents, err);
     return status || contents.n == 0 || contents.is_unfinished || !in_groups || contents.is_grouped
                ? status
-               : refuse_target(path, err);
+               : ica_target_refuse(path, err);
 }
 
 enum ica_status ica_folders_prepare_empty(const char *path, struct ica_error *err)
 {
     struct contents contents = {0};
     enum ica_status status = make_target(path, &contents, err);
-    return status || contents.n == 0 ? status : refuse_target(path, err);
+    return status || contents.n == 0 ? status : ica_target_refuse(path, err);
 }
 
 /* ---- Filling ----------------------------------------------------------------------------------
@@ -167,6 +212,11 @@ struct filling {
     size_t n_there;
     size_t n_expected; /* of those */
 };
+
+static bool is_adding(const struct filling *filling)
+{
+    return filling->plan && filling->plan->sources.additions;
+}
 
 /* After a failure that a full disk may have caused, what has no room is not written in vain. */
 static bool has_room(const struct filling *filling, const char *path)
@@ -227,8 +277,14 @@ static enum ica_status place_set(struct filling *filling, struct ica_copy_folder
     }
     filling->n_placed++;
     filling->report.n_of_before += names.n_of_before;
-    for (size_t i = 0; i < set.n && !status; i++) {
+    size_t n_failed = filling->report.n_failed;
+    for (size_t k = 0; k < set.n && !status; k++) {
+        /* Later runs skip a photo that is in a sorted folder, so there it must come last. */
+        size_t i = is_adding(filling) ? set.n - 1 - k : k;
         filling->report.n_files += 1;
+        if (i == 0 && filling->report.n_failed > n_failed) {
+            break;
+        }
         if (!names.is_there[i]) {
             const char *known_as = !upload  ? set.paths[i]
                                    : i == 0 ? upload->name
@@ -330,6 +386,7 @@ static enum ica_status fill_group(struct filling *filling, const struct subfolde
 {
     struct subfolder group;
     enum ica_status status = open_subfolder(filling, theme, planned->name, &group, err);
+    group.folder.is_copy_of = is_adding(filling) ? ica_is_exact_copy_of : ica_is_copy_of;
     group.folder.n_numbered = filling->folders->numbered ? planned->n_files : 0;
     for (size_t i = 0; i < planned->n_files && !status; i++) {
         group.folder.position = i + 1;
@@ -419,6 +476,8 @@ static enum ica_status leave_mark(int root, int *mark, struct ica_error *err)
 static enum ica_status begin(struct filling *filling, struct ica_error *err)
 {
     ica_copy_report_init(&filling->report);
+    filling->report.n_files = filling->report.n_of_before =
+        filling->plan ? filling->plan->n_there : 0;
     filling->root = open(filling->folders->path, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
     enum ica_status status = filling->root < 0 ? ica_error_set_errno(err, errno) : ICA_OK;
     bool resumes = !status && faccessat(filling->root, MARK, F_OK, 0) == 0;
@@ -428,7 +487,7 @@ static enum ica_status begin(struct filling *filling, struct ica_error *err)
     if (resumes && !status) {
         ica_copy_clean(filling->root);
     }
-    status = status ? status : check_contents(filling, err);
+    status = status || is_adding(filling) ? status : check_contents(filling, err);
     status = status || resumes ? status : leave_mark(filling->root, &filling->mark, err);
     return status ? ica_error_prefix(err, status, "Folder %.300s: ", filling->folders->path)
                   : ICA_OK;
@@ -471,7 +530,7 @@ static enum ica_status end(struct filling *filling, enum ica_status status, stru
         const struct ica_folder_plan *plan = filling->plan;
         report_videos(&plan->videos,
                       plan->sources.withheld.n_hidden > 0 ? NULL : ICA_OTHER_VIDEOS_FOLDER);
-        if (plan->sources.by_theme && !plan->has_themes) {
+        if (plan->sources.by_theme && !plan->has_themes && !is_adding(filling)) {
             ica_complain("These groups have no themes, so their folders are not nested.");
         }
     }
@@ -551,7 +610,7 @@ enum ica_status ica_gallery_folder_begin(const char *path, int *mark, struct ica
     enum ica_status status = make_target(path, &contents, err);
     status = status ? status : look_into(AT_FDCWD, path, is_gallery_entry, &contents, err);
     if (status || (contents.n > 0 && !(contents.is_unfinished && contents.is_grouped))) {
-        return status ? status : refuse_target(path, err);
+        return status ? status : ica_target_refuse(path, err);
     }
     int root = open(path, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
     if (root < 0) {
@@ -560,7 +619,7 @@ enum ica_status ica_gallery_folder_begin(const char *path, int *mark, struct ica
     status = leave_mark(root, mark, err);
     status = status ? status : look_into(root, ".", remove_gallery_entry, &contents, err);
     (void)close(root);
-    return status || contents.is_grouped ? status : refuse_target(path, err);
+    return status || contents.is_grouped ? status : ica_target_refuse(path, err);
 }
 
 void ica_gallery_folder_end(const char *path, int mark, bool is_complete)

@@ -19,6 +19,7 @@
 struct ica_folders {
     const char *path;
     bool link;      /* absolute symbolic links instead of copies */
+    bool moves;     /* see cli/sorting/moving.h */
     bool numbered;  /* names begin with their position in a group's folder */
     bool is_export; /* a collection's export never resumes beside a hidden or outdated copy */
     bool quiet;     /* do not report renamed files */
@@ -28,6 +29,18 @@ struct ica_folders {
 /* The destination given by the settings; its path is "" if there is none. */
 struct ica_folders ica_folders_wanted(const struct ica_settings *settings,
                                       struct ica_progress *progress);
+
+enum ica_target_state {
+    ICA_TARGET_EMPTY, /* or missing */
+    ICA_TARGET_UNFINISHED,
+    ICA_TARGET_SORTED, /* by `cluster`, in this or an earlier version */
+    ICA_TARGET_OTHER,
+};
+
+enum ica_target_state ica_target_state(const char *path);
+
+/* ICA_EINVALID, with the message that the folder is not empty. */
+enum ica_status ica_target_refuse(const char *path, struct ica_error *err) ICA_MUST_CHECK;
 
 /* Create the folder `path`. An existing one is accepted if it is empty apart from system files, was
  * left incomplete, or may hold the same command's result, which is verified during filling.

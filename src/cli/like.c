@@ -8,10 +8,13 @@
 #include <unistd.h>
 
 #include "application/collections/shown_images.h"
+#include "base/memory.h"
 #include "base/text.h"
 #include "base/text_file.h"
+#include "base/word_list.h"
 #include "cli/cluster_run.h"
 #include "cli/console.h"
+#include "cli/labels/label_tables.h"
 #include "cli/output_file.h"
 #include "exports/classifier_file.h"
 
@@ -51,37 +54,93 @@ void ica_like_separate(struct ica_like *self, struct ica_feed *feed, char *const
     }
 }
 
-/* Read the labels of the example files from their folders, as for any dataset. They are checked,
- * and with a `run` of these files also learnt. */
-static enum ica_status use_labels(struct ica_like *self, const char *const paths[], size_t n,
-                                  struct ica_run *run, struct ica_error *err)
+/* The path of an example in its dataset. An archive is often unpacked into a folder of its own
+ * name, which is no class. */
+static const char *path_in_dataset(const char *root, const char *root_name, const char *file)
 {
-    struct ica_scratch memory = {0};
+    const char *path = below(root, file);
+    const char *inner = below(root_name, path);
+    return inner && strchr(inner, '/') ? inner : path ? path : "";
+}
+
+static bool is_table(const struct ica_found *file)
+{
+    const char *name = ica_path_name(file->path);
+    return !file->failure && !strcasestr(name, "submission") && /* Kaggle's has dummy labels */
+           ica_word_is_listed(name + ica_path_stem_length(name), ".csv .tsv .jsonl");
+}
+
+/* Other tables may lie among the examples, so one that gives no labels is only reported. */
+static enum ica_status read_tables(struct ica_like *self, struct ica_dataset *dataset,
+                                   const struct ica_collection_image images[],
+                                   struct ica_error *err)
+{
+    const struct ica_found_list *found = &self->examples.found;
+    struct ica_label_tables tables = {self->tables, &self->settings, self->settings.like, images,
+                                      .n = dataset->n};
+    bool has_labels = false;
+    for (size_t i = 0; i < found->n_items; i++) {
+        struct ica_error failure = {0};
+        if (!is_table(&found->items[i])) {
+            continue;
+        }
+        if (ica_label_tables_read(&tables, found->items[i].path, &failure)) {
+            ica_write(ICA_WRITER(&self->warnings, NULL), "skipped the table %s\n", failure.text);
+        } else {
+            has_labels = true;
+        }
+    }
+    bool ok = true;
+    for (size_t i = 0; i < dataset->n && has_labels && ok; i++) {
+        ok = ica_sample_set_original_label(&dataset->samples[i],
+                                           tables.labels[i] ? tables.labels[i] : "");
+    }
+    ica_label_tables_clear(&tables);
+    return ok ? ICA_OK : ica_error_nomem(err, "the labels");
+}
+
+/* Give each file that was found its label: from its folders, as in any dataset, or else from the
+ * tables beside it. */
+static enum ica_status read_labels(struct ica_like *self, struct ica_error *err)
+{
+    const struct ica_found_list *found = &self->examples.found;
+    struct ica_scratch *memory = &self->classes.memory;
     struct ica_dataset dataset = {0};
-    struct ica_collection_image *images = ica_scratch_array(&memory, n, sizeof *images);
-    const char **labels = ica_scratch_array(&memory, n, sizeof *labels);
-    for (size_t i = 0; i < n && !memory.failed; i++) {
-        const char *path = below(self->settings.like, paths[i]);
-        images[i].path = ica_text_copy_utf8(path ? path : "", path ? strlen(path) : 0);
-        memory.failed = !images[i].path;
+    struct ica_collection_image *images = ica_array_new(found->n_items, sizeof *images);
+    size_t *files = ica_scratch_array(memory, found->n_items, sizeof *files);
+    self->labels = ica_scratch_array(memory, found->n_items, sizeof *self->labels);
+    if (!images || !files || !self->labels) {
+        free(images);
+        return ica_error_nomem(err, "the examples");
     }
-    enum ica_status status = memory.failed ? ica_error_nomem(err, "the examples")
-                                           : ica_dataset_make(&dataset, images, NULL, n,
-                                                              &(struct ica_decisions){0}, err);
+    char real[PATH_MAX];
+    const char *root = self->settings.like;
+    const char *root_name = ica_path_name(realpath(root, real) ? real : root);
+    size_t n = 0;
+    for (size_t i = 0; i < found->n_items; i++) {
+        self->labels[i] = "";
+        if (ica_feed_takes(&self->examples, self->engine, &found->items[i])) {
+            files[n] = i;
+            images[n++].path = path_in_dataset(root, root_name, found->items[i].path);
+        }
+    }
+    enum ica_status status =
+        ica_dataset_make(&dataset, images, NULL, n, &(struct ica_decisions){0}, err);
+    if (!status && self->tables && !ica_dataset_has_class_folders(&dataset)) {
+        status = read_tables(self, &dataset, images, err);
+    }
     for (size_t i = 0; i < n && !status; i++) {
-        labels[i] = dataset.samples[i].label;
-    }
-    if (!status) {
-        status = run ? ica_learnt_classes_learn(&self->classes, run, labels,
-                                                ICA_WRITER(&self->warnings, NULL), err)
-                     : ica_learnt_classes_name(&self->classes, labels, n, err);
-    }
-    for (size_t i = 0; i < n && images; i++) {
-        free((void *)(uintptr_t)images[i].path);
+        char *text = ica_text_copy_utf8(dataset.samples[i].label, strlen(dataset.samples[i].label));
+        char *label = text ? ica_scratch_array(memory, strlen(text) + 1, 1) : NULL;
+        status = label ? ICA_OK : ica_error_nomem(err, "the examples");
+        self->labels[files[i]] = label ? memcpy(label, text, strlen(text) + 1) : "";
+        free(text);
     }
     ica_dataset_clear(&dataset);
-    ica_scratch_clear(&memory);
-    return status;
+    free(images);
+    return status || n == 0
+               ? status
+               : ica_learnt_classes_name(&self->classes, self->labels, found->n_items, err);
 }
 
 static void note_empty_folders(struct ica_like *self)
@@ -110,14 +169,11 @@ static enum ica_status find_examples(struct ica_like *self, struct ica_error *er
     struct ica_feed *feed = &self->examples;
     char *folder = (char *)(uintptr_t)self->settings.like;
     self->settings.recursive = true;
+    self->settings.copy_to = self->settings.link_to = self->settings.move_to =
+        "";                  /* it may be the target */
     feed->every_name = true; /* a link can put a photo in two classes */
     enum ica_status status = ica_feed_find(feed, &self->settings, &folder, 1, err);
-    size_t n = 0;
-    for (size_t i = 0; i < feed->found.n_items && !status; i++) {
-        feed->names[n] = feed->found.items[i].path; /* until the run fills them in */
-        n += feed->found.items[i].named;
-    }
-    return status || n == 0 ? status : use_labels(self, feed->names, n, NULL, err);
+    return status ? status : read_labels(self, err);
 }
 
 static enum ica_status learn_folder(struct ica_like *self, const struct ica_monitor *monitor,
@@ -133,7 +189,13 @@ static enum ica_status learn_folder(struct ica_like *self, const struct ica_moni
     }
     if (!status) {
         note_empty_folders(self);
-        status = use_labels(self, feed->names, feed->n_names, run, err);
+        for (size_t i = 0, n = 0; i < feed->found.n_items && n < feed->n_names; i++) {
+            if (feed->found.items[i].path == feed->names[n]) { /* the run's files, in order */
+                self->labels[n++] = self->labels[i];
+            }
+        }
+        status = ica_learnt_classes_learn(&self->classes, run, self->labels,
+                                          ICA_WRITER(&self->warnings, NULL), err);
     }
     ica_run_close(run);
     return status;

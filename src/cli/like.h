@@ -6,6 +6,7 @@
 #include "application/runs/learnt_classes.h"
 #include "cli/collections/collection_command.h"
 #include "cli/feed.h"
+#include "ports/group_list.h"
 
 #define ICA_MAX_LIKE_WARNING_BYTES ((size_t)256 << 20)
 
@@ -13,9 +14,11 @@
 struct ica_like {
     struct ica_collection_command collection; /* input for a collection: `program` and `tools` */
     struct ica_feed examples;                 /* input: its `monitor` and `takeout` */
+    const struct ica_group_list *tables;      /* input: reads the labels beside examples */
     struct ica_settings settings;             /* a shallow copy, for reading the examples */
     const struct ica_engine *engine;
     struct ica_learnt_classes classes;
+    const char **labels;        /* of a folder's files; in the memory of `classes` */
     struct ica_buffer warnings; /* one on each line */
 };
 

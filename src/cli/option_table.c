@@ -404,13 +404,23 @@ const struct ica_option ica_options[] = {
      .help = "write the results as a self-contained HTML gallery"},
     {.name = "copy-to", .type = ICA_OPTION_TEXT, INTO(copy_to),
      .commands = CLUSTER | COLLECTIONS, .group = "Output", .argument = "DIR",
-     .help = "copy the images into DIR (new or empty), one folder per group, such as \"00 black "
+     .help = "copy the images into DIR, one folder per group, such as \"00 black "
              "shoes\" or \"unclustered\"; related files (.xmp, .aae, .mov, camera RAW) are included; "
              "events get folders such as \"2025-07-12 Lisbon\", with their videos; repeat the "
-             "command to resume"},
+             "command to resume. DIR must be new or empty, but `cluster` also adds to its own "
+             "earlier output, and to the folder of --like"},
     {.name = "link-to", .type = ICA_OPTION_TEXT, INTO(link_to),
      .commands = CLUSTER | COLLECTIONS, .group = "Output", .argument = "DIR",
      .help = "like --copy-to, but create symbolic links"},
+    {.name = "move-to", .type = ICA_OPTION_TEXT, INTO(move_to), .commands = CLUSTER,
+     .group = "Output", .argument = "DIR",
+     .help = "like --copy-to, but move the files; never taken from a variable or the config file"},
+    {.name = "move-back", .type = ICA_OPTION_TEXT, INTO(move_back), .commands = CLUSTER,
+     .group = "Output", .argument = "DIR",
+     .help = "undo the last run of --move-to DIR; no file is overwritten"},
+    {.name = "dry-run", .type = ICA_OPTION_FLAG, INTO(dry_run), .commands = CLUSTER,
+     .group = "Output",
+     .help = "only list what would be copied, linked or moved, as a table, JSON or CSV"},
     {.name = "theme-folders", .type = ICA_OPTION_FLAG, INTO(theme_folders),
      .commands = CLUSTER | COLLECTIONS, .group = "Output",
      .help = "with --copy-to or --link-to, put each group's folder inside one for its theme, such "

@@ -10,6 +10,7 @@
 #include <strings.h>
 #include <sys/stat.h>
 
+#include "application/runs/categories.h"
 #include "application/runs/user_vocabulary.h"
 #include "base/file_io.h"
 #include "base/text_file.h"
@@ -368,6 +369,36 @@ static enum ica_status check_like(const struct ica_settings *settings, struct ic
     return ICA_OK;
 }
 
+/* A variable or a config file that was meant for `collections` must not make `cluster` move files.
+ */
+static void take_moves_from_flags(const struct reading *reading)
+{
+    struct ica_settings *settings = reading->settings;
+    if (reading->sources[offsetof(struct ica_settings, move_to)] != SOURCE_FLAG) {
+        settings->move_to = "";
+    }
+    if (reading->sources[offsetof(struct ica_settings, move_back)] != SOURCE_FLAG) {
+        settings->move_back = "";
+    }
+}
+
+static enum ica_status check_sorting(const struct ica_settings *settings, struct ica_error *err)
+{
+    bool copies = *settings->copy_to || *settings->link_to;
+    const char *problem =
+        *settings->move_back && (copies || *settings->move_to || settings->n_paths > 0)
+            ? "--move-back takes no images, and no other target."
+        : *settings->move_to && copies ? "--move-to cannot be used with --copy-to or --link-to."
+        : *settings->move_to && strstr(settings->grouping.by, ICA_BY_PERSON)
+            ? "--move-to cannot be used with --by person, since a photo may show several people."
+        : settings->dry_run && !copies && !*settings->move_to && !*settings->move_back
+            ? "--dry-run needs --copy-to, --link-to, --move-to or --move-back."
+        : settings->dry_run && *settings->save_classifier
+            ? "--dry-run writes nothing, so it cannot be used with --save-classifier."
+            : NULL;
+    return problem ? ica_error_set(err, ICA_EINVALID, "%s", problem) : ICA_OK;
+}
+
 /* What no single value can show. */
 static enum ica_status check_together(const struct ica_settings *settings, struct ica_error *err)
 {
@@ -390,7 +421,7 @@ static enum ica_status check_together(const struct ica_settings *settings, struc
     }
     if ((command == ICA_COMMAND_CLUSTER || command == ICA_COMMAND_EMBED ||
          command == ICA_COMMAND_ISSUES) &&
-        settings->n_paths == 0) {
+        settings->n_paths == 0 && !*settings->move_back) {
         return ica_error_set(err, ICA_EINVALID, "Nothing to %s: name at least one image or folder.",
                              command == ICA_COMMAND_CLUSTER ? "group"
                              : command == ICA_COMMAND_EMBED ? "embed"
@@ -443,6 +474,10 @@ enum ica_status ica_settings_read(struct ica_settings *settings, int argc, char 
     status =
         status ? status : ica_store_location_check(settings->collections, "--collections", err);
     status = status ? status : check_like(settings, err);
+    if (!status && settings->command == ICA_COMMAND_CLUSTER) {
+        take_moves_from_flags(&reading);
+        status = check_sorting(settings, err);
+    }
     return status ? status : check_together(settings, err);
 }
 

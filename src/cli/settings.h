@@ -119,7 +119,7 @@ struct ica_settings {
     int text_mode;           /* enum ica_analysis_state, or ICA_TEXT_KEEP */
     int default_text;        /* enum ica_analysis_state */
     const char *accept;      /* the sections whose clean-up suggestions are taken; "": none */
-    const char *move_to;     /* the folder that set-aside photos are moved to; "": they stay */
+    const char *move_to;     /* the folder that sorted or set-aside photos move to; "": none */
     const char *move_back;   /* folder to restore moved photos from; "": none */
     const char *path_column; /* column of an imported list; "": try the usual titles */
     const char *label_column;
@@ -181,6 +181,7 @@ struct ica_settings {
     bool json;            /* for the command whose only other format is a table */
     const char *copy_to;
     const char *link_to;
+    bool dry_run;       /* only print what would be copied, linked or moved */
     bool theme_folders; /* `copy_to` and `link_to` nest groups in a folder per theme */
     bool all_groups;    /* the table has a line per group, even with themes */
     const char *gallery;

@@ -59,6 +59,24 @@ void ica_skipped_tell_folders(size_t n, const char *first)
     }
 }
 
+void ica_skipped_tell_sorted(size_t n, const char *first)
+{
+    if (n > 0) {
+        ica_complain("%zu %s of earlier output ignored (%s%.300s). To include one, pass it as an "
+                     "argument",
+                     n, n == 1 ? "folder" : "folders", n == 1 ? "" : "the first is ", first);
+    }
+}
+
+void ica_skipped_tell_annotations(size_t n)
+{
+    if (n > 0) {
+        ica_complain("the labels, captions or masks of %zu image%s are in files that stay where "
+                     "they are",
+                     n, ica_plural(n));
+    }
+}
+
 void ica_skipped_tell_private(size_t n)
 {
     if (n > 0) {

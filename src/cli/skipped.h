@@ -23,4 +23,10 @@ void ica_skipped_tell_folders(size_t n, const char *first);
 /* Report the photos that were skipped for ICA_TRAIT_PRIVATE, if any. */
 void ica_skipped_tell_private(size_t n);
 
+/* The same for folders of earlier output. */
+void ica_skipped_tell_sorted(size_t n, const char *first);
+
+/* Say for how many copied or moved images ica_has_annotation_files() holds. */
+void ica_skipped_tell_annotations(size_t n);
+
 #endif

@@ -385,6 +385,12 @@ void ica_companions_forget(struct ica_companions *companions, const char *path)
     }
 }
 
+bool ica_companions_has_left(const struct ica_companions *companions, const char *path)
+{
+    const struct ica_beside *file = find_file(companions, path, strlen(path));
+    return file && file->has_left;
+}
+
 void ica_companions_clear(struct ica_companions *companions)
 {
     for (size_t i = 0; i < companions->n; i++) {

@@ -68,6 +68,9 @@ bool ica_photo_set_shares(const struct ica_photo_set *set, size_t i);
 /* The image at `path` has been moved away, and no longer shares files with others. */
 void ica_companions_forget(struct ica_companions *companions, const char *path);
 
+/* Whether ica_companions_forget() was called for the file at `path`, which may be a related one. */
+bool ica_companions_has_left(const struct ica_companions *companions, const char *path);
+
 /* Free everything and return to all zero. */
 void ica_companions_clear(struct ica_companions *companions);
 

@@ -13,6 +13,7 @@
 #include <unistd.h>
 
 #include "base/file_io.h"
+#include "base/text.h"
 
 #define TEMPORARY   ".image-cluster-ai.part" /* one process at a time fills a folder */
 #define CHUNK_BYTES (64 * 1024)
@@ -177,9 +178,8 @@ static bool have_same_bytes(int a, int b)
     }
 }
 
-/* Equal size and modification time suffice, as in other copy tools. If the times differ, compare
- * the bytes. */
-static bool is_same_file(const char *path, int folder, const char *name)
+/* If it `trusts_time`, equal size and modification time suffice, as in other copy tools. */
+static bool is_same_file(const char *path, int folder, const char *name, bool trusts_time)
 {
     struct stat wanted;
     struct stat found;
@@ -187,7 +187,8 @@ static bool is_same_file(const char *path, int folder, const char *name)
     int to = openat(folder, name, O_RDONLY | O_CLOEXEC | O_NOFOLLOW | O_NOCTTY | O_NONBLOCK);
     bool same = from >= 0 && to >= 0 && fstat(to, &found) == 0 && S_ISREG(found.st_mode) &&
                 found.st_size == wanted.st_size;
-    if (same && llabs((long long)found.st_mtim.tv_sec - wanted.st_mtim.tv_sec) > FAT_TIME_S) {
+    if (same && (!trusts_time ||
+                 llabs((long long)found.st_mtim.tv_sec - wanted.st_mtim.tv_sec) > FAT_TIME_S)) {
         same = have_same_bytes(from, to);
     }
     ica_file_release(from);
@@ -197,7 +198,12 @@ static bool is_same_file(const char *path, int folder, const char *name)
 
 bool ica_is_copy_of(const char *path, bool link, int folder, const char *name)
 {
-    return link ? is_link_to(path, folder, name) : is_same_file(path, folder, name);
+    return link ? is_link_to(path, folder, name) : is_same_file(path, folder, name, true);
+}
+
+bool ica_is_exact_copy_of(const char *path, bool link, int folder, const char *name)
+{
+    return link ? is_link_to(path, folder, name) : is_same_file(path, folder, name, false);
 }
 
 void ica_copy_clean(int folder)
@@ -259,4 +265,29 @@ enum ica_status ica_move_file(const char *from, const char *to, const struct ica
     }
     free(folder);
     return status;
+}
+
+/* Whether removing `from` would remove `to` as well, as through a link or a second mount. */
+static bool may_be_one_file(const char *from, const char *to)
+{
+    struct stat a;
+    struct stat b;
+    char real[2][PATH_MAX];
+    return lstat(from, &a) || lstat(to, &b) || !S_ISREG(a.st_mode) || !S_ISREG(b.st_mode) ||
+           !realpath(from, real[0]) || !realpath(to, real[1]) || strcmp(real[0], real[1]) == 0 ||
+           (a.st_dev == b.st_dev && a.st_ino == b.st_ino && a.st_nlink == 1);
+}
+
+enum ica_status ica_move_complete(const char *from, const char *to, struct ica_error *err)
+{
+    if (may_be_one_file(from, to)) {
+        return ica_error_set(err, ICA_EINVALID, "%.300s already exists.", to);
+    }
+    char folder[PATH_MAX];
+    const char *name = ica_path_name(to);
+    (void)snprintf(folder, sizeof folder, "%.*s.", (int)(name - to), to);
+    int fd = open(folder, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
+    enum ica_status status = fd < 0 ? ica_error_set_errno(err, errno) : sync_copy(fd, name, err);
+    ica_file_release(fd);
+    return status || unlink(from) == 0 ? status : ica_error_set_errno(err, errno);
 }

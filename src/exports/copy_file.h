@@ -19,6 +19,9 @@ enum ica_status ica_copy_file(const char *path, bool link, int folder, const cha
 /* Whether `name` in the open folder is such a copy of, or link to, `path`. */
 bool ica_is_copy_of(const char *path, bool link, int folder, const char *name);
 
+/* The same, but equal sizes and dates do not suffice: the bytes are compared. */
+bool ica_is_exact_copy_of(const char *path, bool link, int folder, const char *name);
+
 /* Remove the temporary files that a killed process left in the folder. */
 void ica_copy_clean(int folder);
 
@@ -27,5 +30,10 @@ void ica_copy_clean(int folder);
  * ICA_EIO and others. */
 enum ica_status ica_move_file(const char *from, const char *to, const struct ica_monitor *monitor,
                               struct ica_error *err) ICA_MUST_CHECK;
+
+/* End a move across disks that was killed after its copy: remove `from`, once `to` is on the disk.
+ * The caller has compared their contents. Fails like ica_move_file(). */
+enum ica_status ica_move_complete(const char *from, const char *to,
+                                  struct ica_error *err) ICA_MUST_CHECK;
 
 #endif

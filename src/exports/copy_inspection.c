@@ -32,8 +32,7 @@
 #define MAX_LIST_BYTES    ((size_t)1 << 20)
 #define MAX_LISTS         32 /* more than these are files of single images */
 
-#define SUFFIXES                                                                                   \
-    ".txt,.TXT,.xml,.XML,.csv,.yaml,.yml,.caption,.pts,.mat,.npy,.npz,.geojson,_mask.png"
+#define SUFFIXES ".txt,.TXT,.xml,.XML,.csv,.yaml,.yml,.caption,.pts,.mat,.npy,.npz,.geojson"
 #define FOLDERS                                                                                    \
     "{labels,Labels,label,label_2,labelTxt,annotations,Annotations,annotation,ann,masks,Masks,"    \
     "mask,gt,SegmentationClass}/"
@@ -104,15 +103,18 @@ static void note_namesakes(const char *folder, const char *rest, const char *suf
     }
 }
 
+enum annotations { TEXTS, TEXTS_AND_MASKS, ALL_WITH_LISTS };
+
 /* When an annotation of the image at `path` last changed (its ctime, in nanoseconds since the
  * epoch); 0 if it has none. */
-static int64_t annotation_time_ns(const char *path)
+static int64_t latest_annotation_ns(const char *path, enum annotations kinds)
 {
     const char *name = ica_path_name(path);
     char folder[PATH_MAX];
     int64_t latest_ns = 0;
     (void)snprintf(folder, sizeof folder, "%.*s", (int)(name - path), path);
-    note_namesakes(folder, name, "{" SUFFIXES "}", &latest_ns);
+    note_namesakes(folder, name, kinds == TEXTS ? "{" SUFFIXES "}" : "{" SUFFIXES ",_mask.png}",
+                   &latest_ns);
     for (size_t length = strlen(folder) + 1, level = 0;
          level < ANNOTATION_LEVELS && length-- > 0;) {
         if (length > 0 ? path[length - 1] != '/' : *path == '/') {
@@ -120,14 +122,28 @@ static int64_t annotation_time_ns(const char *path)
         }
         glob_t parallel = find_paths(path, length, FOLDERS);
         for (size_t i = 0; i < parallel.gl_pathc; i++) {
-            note_namesakes(parallel.gl_pathv[i], path + length, "{" SUFFIXES ",.json,.png,.tif}",
+            note_namesakes(parallel.gl_pathv[i], path + length,
+                           kinds == TEXTS ? "{" SUFFIXES ",.json}"
+                                          : "{" SUFFIXES ",.json,_mask.png,.png,.tif}",
                            &latest_ns);
         }
         globfree(&parallel);
-        note_times(find_paths(path, length, LISTS), name, &latest_ns);
+        if (kinds == ALL_WITH_LISTS) {
+            note_times(find_paths(path, length, LISTS), name, &latest_ns);
+        }
         level++;
     }
     return latest_ns;
+}
+
+static int64_t annotation_time_ns(const char *path)
+{
+    return latest_annotation_ns(path, ALL_WITH_LISTS);
+}
+
+bool ica_has_annotation_files(const char *path, bool with_masks)
+{
+    return latest_annotation_ns(path, with_masks ? TEXTS_AND_MASKS : TEXTS) != 0;
 }
 
 /* ---- Copies ---- */

@@ -24,6 +24,9 @@ enum ica_status ica_related_files_inspect(const struct ica_fact_readers *readers
                                           size_t n, unsigned traits[],
                                           struct ica_error *err) ICA_MUST_CHECK;
 
+/* Whether a file with the stem of the image at `path` has its boxes, its caption or its mask. */
+bool ica_has_annotation_files(const char *path, bool with_masks);
+
 /* Whether a file that gives the photo a protecting trait has changed after `since_ns`. This goes by
  * ctime, because photo managers and sync tools preserve mtime. */
 bool ica_photo_is_marked_since(const struct ica_fact_readers *readers,

@@ -2,10 +2,14 @@
 /* Chooses unique names for a photo and its related files in a folder of an export. */
 #include "exports/copy_names.h"
 
+#include <dirent.h>
+#include <errno.h>
 #include <stdio.h>
 #include <string.h>
 #include <strings.h>
+#include <unistd.h>
 
+#include "base/file_io.h"
 #include "base/memory.h"
 #include "base/text.h"
 
@@ -171,6 +175,25 @@ static enum ica_status reserve_names(struct ica_copy_folder *folder,
         if (!status) {
             taken->source = set->identities[i];
         }
+    }
+    return status;
+}
+
+enum ica_status ica_copy_folder_read(struct ica_copy_folder *folder, struct ica_error *err)
+{
+    int fd = dup(folder->fd);
+    DIR *entries = fd >= 0 ? fdopendir(fd) : NULL;
+    enum ica_status status = entries ? ICA_OK : ica_error_set_errno(err, errno);
+    if (!entries && fd >= 0) {
+        (void)close(fd);
+    }
+    for (struct dirent *entry = entries ? readdir(entries) : NULL; entry && !status;
+         entry = readdir(entries)) {
+        struct ica_taken_name *taken;
+        status = ica_taken_names_add(&folder->names, entry->d_name, &taken, err);
+    }
+    if (entries) {
+        (void)closedir(entries);
     }
     return status;
 }

@@ -28,6 +28,10 @@ struct ica_copy_names {
     size_t n_of_before; /* files written by an earlier run */
 };
 
+/* Note the names that are in the open folder. Fails like the file system, or with ICA_ENOMEM. */
+enum ica_status ica_copy_folder_read(struct ica_copy_folder *folder,
+                                     struct ica_error *err) ICA_MUST_CHECK;
+
 /* Find names for a set: its own where they are free, or all with the same number behind the stem,
  * "IMG_1 (2).JPG" and "IMG_1 (2).xmp". Files that an earlier run has put there keep their names.
  * What the set borrows must outlive the folder. ICA_ENOMEM. */

@@ -3,16 +3,20 @@
  * files, such as sidecars; withheld images are hidden or set aside. */
 #include "exports/folder_plan.h"
 
+#include <fcntl.h>
+#include <limits.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/file_io.h"
 #include "base/memory.h"
 #include "base/text.h"
 #include "domain/events/calendar.h"
 #include "domain/events/title.h"
 #include "domain/file_names/file_names.h"
 #include "domain/themes/contents.h"
+#include "exports/copy_file.h"
 #include "exports/copy_names.h"
 #include "support/files/system_folder.h"
 
@@ -164,19 +168,24 @@ static int number_width(const struct ica_result *result)
     return width;
 }
 
+static void numbered_name(const char *text, size_t number, int width,
+                          char name[ICA_FOLDER_NAME_SIZE])
+{
+    char safe[ICA_NAME_SIZE];
+    ica_portable_text(safe, text, ica_text_cut(text, ICA_MAX_FOLDER_TEXT));
+    (void)snprintf(name, ICA_FOLDER_NAME_SIZE, "%0*zu%s%.*s", width, number, *text ? " " : "",
+                   (int)ica_text_cut(safe, ICA_MAX_FOLDER_TEXT), safe);
+    name[ica_name_length(name, strlen(name))] = 0;
+}
+
 void ica_folder_name(const struct ica_result *result, size_t c, char name[ICA_FOLDER_NAME_SIZE])
 {
     if (result->clustering.clusters[c].unclustered) {
         (void)snprintf(name, ICA_FOLDER_NAME_SIZE, ICA_UNCLUSTERED_FOLDER);
-        return;
+    } else {
+        numbered_name(result->descriptions[c].text, ica_result_group_number(result, c),
+                      number_width(result), name);
     }
-    const char *text = result->descriptions[c].text;
-    char safe[ICA_NAME_SIZE];
-    ica_portable_text(safe, text, ica_text_cut(text, ICA_MAX_FOLDER_TEXT));
-    (void)snprintf(name, ICA_FOLDER_NAME_SIZE, "%0*zu%s%.*s", number_width(result),
-                   ica_result_group_number(result, c), *text ? " " : "",
-                   (int)ica_text_cut(safe, ICA_MAX_FOLDER_TEXT), safe);
-    name[ica_name_length(name, strlen(name))] = 0;
 }
 
 /* Users can rename a theme or class, and no number stands before its name. So "_" goes before one
@@ -301,7 +310,11 @@ static void add_cluster(struct ica_folder_plan *plan, size_t c, const char *them
         size_t row = clusters[c].members[m];
         size_t file = sources->result->images[row].source;
         const struct ica_upload *upload = sources->uploads ? &sources->uploads[file] : NULL;
-        add_file(plan, (struct ica_planned_file){sources->files[file], upload, row});
+        if (sources->additions && sources->additions->is_there[file]) {
+            plan->n_there++;
+        } else {
+            add_file(plan, (struct ica_planned_file){sources->files[file], upload, row});
+        }
     }
     add_videos(plan, c);
 }
@@ -331,11 +344,10 @@ static enum ica_status add_themes(struct ica_folder_plan *plan, struct ica_error
     return status;
 }
 
-static enum ica_status add_all(struct ica_folder_plan *plan, const struct folder_name names[],
-                               struct ica_error *err)
+/* False when out of memory. */
+static bool make_room(struct ica_folder_plan *plan)
 {
-    const struct ica_result *result = plan->sources.result;
-    const struct ica_clustering *clustering = &result->clustering;
+    const struct ica_clustering *clustering = &plan->sources.result->clustering;
     size_t n_files = plan->videos.n;
     for (size_t c = 0; c < clustering->n_clusters; c++) {
         n_files += clustering->clusters[c].n_members; /* groups of people overlap */
@@ -343,7 +355,14 @@ static enum ica_status add_all(struct ica_folder_plan *plan, const struct folder
     plan->folders =
         ica_scratch_array(&plan->memory, clustering->n_clusters + 1, sizeof *plan->folders);
     plan->files = ica_scratch_array(&plan->memory, n_files, sizeof *plan->files);
-    if (plan->memory.failed) {
+    return !plan->memory.failed;
+}
+
+static enum ica_status add_all(struct ica_folder_plan *plan, const struct folder_name names[],
+                               struct ica_error *err)
+{
+    const struct ica_clustering *clustering = &plan->sources.result->clustering;
+    if (!make_room(plan)) {
         return ica_error_nomem(err, "the list of files");
     }
     enum ica_status status = plan->sources.by_theme ? add_themes(plan, err) : ICA_OK;
@@ -401,6 +420,46 @@ static enum ica_status add_classes(struct ica_folder_plan *plan, struct ica_erro
     return status ? status : add_all(plan, names, err);
 }
 
+/* Groups keep the folders that they have, and only folders that get a file are planned. */
+static enum ica_status add_to_sorted(struct ica_folder_plan *plan, struct ica_error *err)
+{
+    const struct ica_result *result = plan->sources.result;
+    const struct ica_additions *additions = plan->sources.additions;
+    struct folder_name *names =
+        ica_scratch_array(&plan->memory, result->clustering.n_clusters, sizeof *names);
+    if (!make_room(plan)) {
+        return ica_error_nomem(err, "the list of files");
+    }
+    size_t number = additions->next_number;
+    for (size_t c = 0; c < result->clustering.n_clusters; c++) {
+        const struct ica_cluster *cluster = &result->clustering.clusters[c];
+        const struct ica_description *description = &result->descriptions[c];
+        const char *folder = cluster->unclustered
+                                 ? ICA_UNCLUSTERED_FOLDER
+                                 : additions->folders[result->images[cluster->members[0]].source];
+        char theme[ICA_NAME_SIZE] = "";
+        if (folder) {
+            (void)snprintf(names[c].name, ICA_NAME_SIZE, "%s", folder);
+        } else if (number == SIZE_MAX) {
+            plain_folder_name(description->text, names[c].name);
+        } else {
+            numbered_name(description->text, number++, ICA_MIN_FOLDER_DIGITS, names[c].name);
+        }
+        if (!folder && plan->sources.by_theme && *description->theme) {
+            plain_folder_name(description->theme, theme);
+        }
+        add_cluster(plan, c, theme, names);
+    }
+    size_t n = 0;
+    for (size_t i = 0; i < plan->n_folders; i++) {
+        if (plan->folders[i].n_files > 0) {
+            plan->folders[n++] = plan->folders[i];
+        }
+    }
+    plan->n_folders = n;
+    return ICA_OK;
+}
+
 enum ica_status ica_folder_plan_make(struct ica_folder_plan *plan,
                                      const struct ica_export_sources *sources,
                                      const struct ica_monitor *monitor, struct ica_error *err)
@@ -422,6 +481,9 @@ enum ica_status ica_folder_plan_make(struct ica_folder_plan *plan,
         return status;
     }
     plan->sources.result = sources->skips_strays ? &plan->strays.rest : result;
+    if (sources->additions) {
+        return add_to_sorted(plan, err);
+    }
     if (result->has_classes) {
         return add_classes(plan, err);
     }
@@ -433,8 +495,15 @@ static enum ica_status list_folder(const struct ica_folder_plan *plan,
                                    const struct ica_planned_folder *planned, ica_visit_entry *visit,
                                    void *context, struct ica_error *err)
 {
-    struct ica_copy_folder folder = {0};
-    enum ica_status status = ICA_OK;
+    struct ica_copy_folder folder = {
+        .fd = -1, .link = plan->sources.is_linked, .is_copy_of = ica_is_exact_copy_of};
+    if (plan->sources.target) {
+        char path[PATH_MAX + 2 * ICA_NAME_SIZE];
+        (void)snprintf(path, sizeof path, "%.*s/%s/%s", PATH_MAX - 1, plan->sources.target,
+                       planned->theme, planned->name);
+        folder.fd = open(path, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
+    }
+    enum ica_status status = folder.fd < 0 ? ICA_OK : ica_copy_folder_read(&folder, err);
     for (size_t f = 0; f < planned->n_files && !status; f++) {
         const struct ica_planned_file *file = &planned->files[f];
         const struct ica_photo_set set =
@@ -444,13 +513,15 @@ static enum ica_status list_folder(const struct ica_folder_plan *plan,
         status = ica_copy_folder_name(&folder, &set, &names, err);
         for (size_t i = 0; i < set.n && !status; i++) {
             char target[3 * ICA_NAME_SIZE];
-            const struct ica_export_entry entry = {planned, file, i > 0, set.paths[i], target};
+            const struct ica_export_entry entry = {
+                planned, file, i > 0, set.paths[i], target, i > 0 && ica_photo_set_shares(&set, i)};
             (void)snprintf(target, sizeof target, "%s%s%s/%.*s", planned->theme,
                            *planned->theme ? "/" : "", planned->name, ICA_NAME_SIZE - 1,
                            names.names[i]);
             status = names.is_there[i] ? ICA_OK : visit(context, &entry, err);
         }
     }
+    ica_file_release(folder.fd);
     ica_taken_names_clear(&folder.names);
     return status;
 }

@@ -29,6 +29,13 @@ bool ica_is_event_folder_name(const char *name);
 #define ICA_OTHER_VIDEOS_FOLDER "other videos"
 #define ICA_MIN_FOLDER_DIGITS   2
 
+/* How the files of a run join a target that is sorted already. Everything is borrowed. */
+struct ica_additions {
+    const char *const *folders; /* per file: the existing folder of its group, or NULL */
+    const bool *is_there;       /* per file: the target has it, so it is left out */
+    size_t next_number;         /* of the first new folder; SIZE_MAX if folders have no numbers */
+};
+
 /* What is exported. Everything is borrowed. */
 struct ica_export_sources {
     const struct ica_result *result;
@@ -38,6 +45,9 @@ struct ica_export_sources {
     ica_takeout_read *takeout;          /* reads the dates of videos; may be NULL */
     struct ica_withheld_images withheld;
     const struct ica_collection_image *const *stored; /* one per image of a collection, or NULL */
+    const struct ica_additions *additions;            /* NULL unless the target is sorted already */
+    const char *target; /* a folder whose files ica_folder_plan_list() allows for, or NULL */
+    bool is_linked;     /* those files are symbolic links */
     bool skips_strays;
     bool by_theme; /* nest the groups' folders, if the result has themes */
 };
@@ -61,6 +71,7 @@ struct ica_folder_plan {
     size_t n_folders;
     struct ica_planned_file *files; /* all of them, folder by folder */
     size_t n_files;
+    size_t n_there; /* images that are left out because the target has them */
     bool has_themes;
     struct ica_strays strays; /* also those that are left out */
     struct ica_companions companions;
@@ -82,11 +93,13 @@ struct ica_export_entry {
     bool is_related;
     const char *source; /* its path, or the name of an upload */
     const char *target; /* "01 dogs/IMG_1 (2).jpg" */
+    bool is_shared;     /* a related file that may also belong to another image */
 };
 typedef enum ica_status ica_visit_entry(void *context, const struct ica_export_entry *entry,
                                         struct ica_error *err);
 
-/* Visit the files that filling an empty folder would make. ICA_ENOMEM, or fails like `visit`. */
+/* Visit the files that filling the target, or else an empty folder, would make. Fails like `visit`,
+ * or like ica_copy_folder_read(). */
 enum ica_status ica_folder_plan_list(const struct ica_folder_plan *plan, ica_visit_entry *visit,
                                      void *context, struct ica_error *err) ICA_MUST_CHECK;
 

@@ -60,11 +60,6 @@ static enum ica_status put(struct ica_grouping_import *self, size_t image, const
     return ICA_OK;
 }
 
-const char *ica_grouping_import_group_of(const struct ica_grouping_import *self, size_t image)
-{
-    return self->groups[image];
-}
-
 enum ica_status ica_grouping_import_put(struct ica_grouping_import *self, int64_t image,
                                         const char *group, const char *name, struct ica_error *err)
 {

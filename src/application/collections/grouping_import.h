@@ -19,9 +19,6 @@ enum ica_status ica_grouping_import_open(struct ica_grouping_import **out,
                                          const struct ica_snapshot *snapshot,
                                          struct ica_error *err) ICA_MUST_CHECK;
 
-/* The group key of the snapshot's image at that index; NULL if it is ungrouped. */
-const char *ica_grouping_import_group_of(const struct ica_grouping_import *self, size_t image);
-
 /* Put the image of that number into the group with the unique key `group` and the display name
  * `name`. Fails with ICA_ENOTFOUND, ICA_ENOMEM. */
 enum ica_status ica_grouping_import_put(struct ica_grouping_import *self, int64_t image,

@@ -15,7 +15,9 @@
 #include "cli/folders.h"
 #include "cli/interrupt.h"
 #include "cli/listing.h"
+#include "cli/skipped.h"
 #include "exports/copy_file.h"
+#include "exports/copy_inspection.h"
 #include "support/json/json_members.h"
 #include "support/json/listing_rows.h"
 
@@ -249,6 +251,22 @@ static void warn_of_leaks(const struct plan *plan)
     }
 }
 
+/* Masks are images of the collection, and go with their photos. */
+static void tell_annotations(const struct plan *plan, const struct ica_folders *folders)
+{
+    const char *root = plan->command->snapshot->collection.folder;
+    bool copies = *root && *folders->path && plan->query.rows == ICA_ROWS_KEPT;
+    size_t n = 0;
+    for (size_t i = 0; i < plan->dataset.n && copies; i++) {
+        const struct ica_sample *sample = &plan->dataset.samples[i];
+        char *path = ica_file_path(root, sample->image->path);
+        n += path && !sample->photo && ica_sample_is_selected(sample, &plan->query) &&
+             ica_has_annotation_files(path, false);
+        free(path);
+    }
+    ica_skipped_tell_annotations(n);
+}
+
 static enum ica_status run(struct ica_collection_command *command, enum ica_dataset_rows rows,
                            struct ica_error *err)
 {
@@ -270,6 +288,13 @@ static enum ica_status run(struct ica_collection_command *command, enum ica_data
     const struct ica_folders folders = ica_folders_wanted(settings, &progress);
     status = ica_dataset_export_plan(&plan.dataset, command->tools.collections, command->snapshot,
                                      &plan.query, &progress.monitor, err);
+    if (!status && rows == ICA_ROWS_KEPT && *settings->grouping_name &&
+        command->snapshot->groupings->items[command->grouping].id != plan.dataset.grouping) {
+        status =
+            ica_error_set(err, ICA_EINVALID,
+                          "`collections export` takes its classes from the folders, or else "
+                          "from the newest import. To export a grouping, use `collections show`.");
+    }
     if (!status && rows == ICA_ROWS_KEPT && *folders.path) {
         status = fill_folders(&plan, &folders, err);
     }
@@ -278,6 +303,7 @@ static enum ica_status run(struct ica_collection_command *command, enum ica_data
     if (!status && !settings->quiet) {
         list_omissions(&plan);
         warn_of_leaks(&plan);
+        tell_annotations(&plan, &folders);
     }
     ica_dataset_clear(&plan.dataset);
     return status;
@@ -286,11 +312,6 @@ static enum ica_status run(struct ica_collection_command *command, enum ica_data
 enum ica_status ica_collections_export_verb(struct ica_collection_command *command,
                                             struct ica_error *err)
 {
-    if (*command->settings->grouping_name) {
-        return ica_error_set(err, ICA_EINVALID,
-                             "`collections export` takes its classes from the folders. To export a "
-                             "grouping, use `collections show`.");
-    }
     enum ica_status status =
         ica_format_check(command->settings, "export", ICA_LISTING_FORMATS ", coco, fiftyone", err);
     return status ? status : run(command, ICA_ROWS_KEPT, err);

@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "application/collections/derived/folder_labels.h"
 #include "application/collections/lookups.h"
 #include "base/memory.h"
 #include "cli/collections/collection_verbs.h"
@@ -116,11 +117,9 @@ enum ica_status ica_collections_move_verb(struct ica_collection_command *command
 /* A new class is allowed, but it may be a typing mistake. */
 static void report_new_class(const struct ica_snapshot *snapshot, const char *name)
 {
-    const struct ica_snapshot_images *images = snapshot->images;
     struct ica_dataset dataset;
     struct ica_classes classes = {0};
-    if (!ica_dataset_make(&dataset, images->items, images->numbers, images->n, snapshot->decisions,
-                          NULL) &&
+    if (!ica_labelled_dataset_make(&dataset, snapshot, NULL) &&
         !ica_classes_find(&classes, &dataset, ICA_CLASSES_ALL, NULL) &&
         ica_class_number(&classes, name) < 0) {
         ica_complain("\"%s\" is a new class; `collections undo` takes it back", name);

@@ -371,9 +371,10 @@ const struct ica_command_info ica_collections_subcommands[] = {
                  {.name = "server"}}},
 
     {.name = "import", .summary = "add a grouping from a file or from folder names",
-     .usage = {"[OPTION]... COLLECTION [LIST]"},
-     .text = "Adds a grouping from LIST, which is a CSV file, or JSON from this program, COCO\n"
-             "or FiftyOne. Without LIST, each subfolder becomes a group.\n",
+     .usage = {"[OPTION]... COLLECTION [LIST]..."},
+     .text = "Adds one grouping from all LISTs: CSV files, or JSON from this program, COCO,\n"
+             "FiftyOne or Label Studio. Without LIST, each subfolder becomes a group. If the\n"
+             "folders are no classes, `labels` and `export` use the imported ones.\n",
      .examples = "  image-cluster-ai collections import dataset labels.csv --name labels\n"
                  "  # Name the columns, if they are not recognised\n"
                  "  image-cluster-ai collections import shop list.csv --path-column photo --label-column type\n",

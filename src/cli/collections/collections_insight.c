@@ -162,8 +162,8 @@ static void append_labels(struct ica_writer *out, const struct ica_snapshot *sna
                           const struct ica_folder_labels *labels, size_t limit)
 {
     if (labels->classes.n == 0) {
-        ica_write_text(out,
-                       "No images are in subfolders, so there are no labels to compare with.\n");
+        ica_write_text(out, "No images are in subfolders, so there are no labels to compare with.\n"
+                            "`collections import` takes them from a table.\n");
         return;
     }
     const struct ica_agreement *agreement = &labels->agreement;
@@ -171,12 +171,12 @@ static void append_labels(struct ica_writer *out, const struct ica_snapshot *sna
     for (size_t i = 0; i < labels->doubts.n; i++) {
         n_probable += labels->doubts.items[i].certainty >= ICA_LABEL_PROBABLY_WRONG;
     }
-    ica_write(
-        out,
-        "%zu folders as labels. Agreement with the groups: adjusted Rand index %.3f, precision "
-        "%.3f,\nrecall %.3f, purity %.3f. %zu image%s probably mislabelled",
-        labels->classes.n, agreement->rand_index, agreement->precision, agreement->recall,
-        agreement->purity, n_probable, n_probable == 1 ? " is" : "s are");
+    ica_write(out,
+              "%zu %s. Agreement with the groups: adjusted Rand index %.3f, precision "
+              "%.3f,\nrecall %.3f, purity %.3f. %zu image%s probably mislabelled",
+              labels->classes.n, labels->dataset.grouping ? "imported labels" : "folders as labels",
+              agreement->rand_index, agreement->precision, agreement->recall, agreement->purity,
+              n_probable, n_probable == 1 ? " is" : "s are");
     if (labels->doubts.n > n_probable) {
         ica_write(out, ", and %zu may be", labels->doubts.n - n_probable);
     }

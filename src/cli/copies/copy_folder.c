@@ -2,7 +2,6 @@
 /* Opens the folder that photos are copied or linked into, and records the names already in use. */
 #include "cli/copies/copy_folder.h"
 
-#include <dirent.h>
 #include <errno.h>
 #include <fcntl.h>
 #include <sys/stat.h>
@@ -10,25 +9,6 @@
 
 #include "base/file_io.h"
 #include "exports/copy_file.h"
-
-static enum ica_status read_existing_names(struct ica_copy_folder *folder, struct ica_error *err)
-{
-    int fd = dup(folder->fd);
-    DIR *entries = fd >= 0 ? fdopendir(fd) : NULL;
-    enum ica_status status = entries ? ICA_OK : ica_error_set_errno(err, errno);
-    if (!entries && fd >= 0) {
-        (void)close(fd);
-    }
-    for (struct dirent *entry = entries ? readdir(entries) : NULL; entry && !status;
-         entry = readdir(entries)) {
-        struct ica_taken_name *taken;
-        status = ica_taken_names_add(&folder->names, entry->d_name, &taken, err);
-    }
-    if (entries) {
-        (void)closedir(entries);
-    }
-    return status;
-}
 
 enum ica_status ica_copy_folder_open(struct ica_copy_folder *folder, int parent, const char *name,
                                      bool link, struct ica_error *err)
@@ -41,7 +21,7 @@ enum ica_status ica_copy_folder_open(struct ica_copy_folder *folder, int parent,
         return ica_error_set_errno(err, errno);
     }
     ica_copy_clean(folder->fd);
-    return read_existing_names(folder, err);
+    return ica_copy_folder_read(folder, err);
 }
 
 void ica_copy_folder_close(struct ica_copy_folder *folder)

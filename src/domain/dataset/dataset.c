@@ -169,8 +169,9 @@ bool ica_split_is_held_out(const struct ica_split_layout *layout, const char *pa
     return find_split(layout, path, &folder, affix) & (VALIDATION | TEST);
 }
 
-/* The folders of `path` that make up its class: all but `split` (NULL if there is none) and, in a
- * split, folders such as "images" and the repetition that unpacking leaves in "train/train/cat".
+/* The folders of `path` that make up its class: all but `split` (NULL if there is none), folders
+ * such as "images" in a split or a class, and the repetition that unpacking leaves in
+ * "train/train/cat".
  * Owned; NULL when out of memory. */
 static char *read_label(const char *path, const char *split)
 {
@@ -180,7 +181,8 @@ static char *read_label(const char *path, const char *split)
         size_t length = (size_t)(end - path);
         bool repeats_split = split && path == strchr(split, '/') + 1 &&
                              strncasecmp(path, split, length + 1) == 0 && strchr(end + 1, '/');
-        if (path != split && !repeats_split && !(split && find_word(image_words, path, length))) {
+        if (path != split && !repeats_split &&
+            !((split || used > 0) && find_word(image_words, path, length))) {
             memcpy(label + used, path, length + 1);
             used += length + 1;
         }
@@ -203,6 +205,20 @@ static bool read_path(struct ica_sample *sample, const struct ica_split_layout *
     sample->label = sample->original_label =
         read_label(path + sample->root_length, kind ? split : NULL);
     return sample->split && sample->label;
+}
+
+/* Beside splits with classes, a folder such as "predict" or "samples" is no class. */
+static void unlabel_outside_splits(struct ica_dataset *dataset)
+{
+    bool has_classes = false;
+    for (size_t i = 0; i < dataset->n; i++) {
+        has_classes |= *dataset->samples[i].split && *dataset->samples[i].original_label;
+    }
+    for (size_t i = 0; i < dataset->n && has_classes; i++) {
+        if (!*dataset->samples[i].split) {
+            *dataset->samples[i].original_label = 0;
+        }
+    }
 }
 
 /* False when out of memory. */
@@ -299,12 +315,39 @@ enum ica_status ica_dataset_make(struct ica_dataset *out,
         has_memory = read_path(&out->samples[out->n], &layout);
     }
     has_memory = has_memory && attach_masks(out, images);
+    if (has_memory) {
+        unlabel_outside_splits(out);
+    }
     for (size_t d = 0; has_memory && d < decisions->n; d++) {
         if (decisions->items[d].kind == ICA_DECISION_LABEL && !decisions->items[d].is_undone) {
             apply(out, numbers, &decisions->items[d]);
         }
     }
     return has_memory ? ICA_OK : ica_error_nomem(err, "the labels");
+}
+
+bool ica_dataset_has_class_folders(const struct ica_dataset *dataset)
+{
+    const char *first = "";
+    for (size_t i = 0; i < dataset->n; i++) {
+        const char *label = dataset->samples[i].original_label;
+        if (*first && *label && strcmp(first, label) != 0) {
+            return true;
+        }
+        first = *first ? first : label;
+    }
+    return false;
+}
+
+bool ica_sample_set_original_label(struct ica_sample *sample, const char *label)
+{
+    char *copy = ica_text_copy(label);
+    if (copy) {
+        sample->label = sample->verdict == ICA_VERDICT_CLASS ? sample->label : copy;
+        free(sample->original_label);
+        sample->original_label = copy;
+    }
+    return copy != NULL;
 }
 
 void ica_dataset_clear(struct ica_dataset *dataset)

@@ -53,6 +53,7 @@ struct ica_dataset {
     size_t n;
     struct ica_sample *samples; /* owned */
     bool has_splits;
+    int64_t grouping; /* the id of the imported grouping that gave the labels; 0: the folders did */
 };
 
 enum ica_dataset_rows {
@@ -84,6 +85,12 @@ enum ica_status ica_dataset_make(struct ica_dataset *out,
                                  const int64_t numbers[], size_t n,
                                  const struct ica_decisions *decisions,
                                  struct ica_error *err) ICA_MUST_CHECK;
+
+/* Whether the folders give the samples at least two classes. */
+bool ica_dataset_has_class_folders(const struct ica_dataset *dataset);
+
+/* Give the sample a label from elsewhere, in place of its folders'. False when out of memory. */
+bool ica_sample_set_original_label(struct ica_sample *sample, const char *label);
 
 /* Where the images' paths name their split. */
 struct ica_split_layout {

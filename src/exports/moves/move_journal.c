@@ -13,6 +13,7 @@
 #include "base/file_io.h"
 #include "base/memory.h"
 #include "base/percent_encoding.h"
+#include "exports/confined_path.h"
 
 #define HEADER    "image-cluster-ai moves 1\n"
 #define MAX_BYTES ((size_t)1 << 30)
@@ -57,6 +58,18 @@ static enum ica_status parse(struct ica_move_journal *journal, struct ica_error 
         journal->n_moves += parse_line(line, &journal->moves[journal->n_moves]);
     }
     return status;
+}
+
+char *ica_move_path(const char *folder, const char *name)
+{
+    char relative[ICA_CONFINED_NAME_SIZE];
+    ica_confined_name(relative, name, true, 0);
+    char *path = strcmp(relative, name) == 0 ? ica_file_path(folder, relative) : NULL;
+    if (path && !ica_path_is_within(path, folder)) {
+        free(path);
+        return NULL;
+    }
+    return path;
 }
 
 /* ---- Writing ---- */

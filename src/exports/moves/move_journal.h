@@ -3,9 +3,10 @@
  *
  * Format 1 is text. The first line is "image-cluster-ai moves 1". Each further line has six fields,
  * separated by tabs: "photo" or "related" (to the photo before it), the collection's id, its
- * folder, the file's path below that, its path below the journal's folder, and its SHA-256. Control
- * characters and "%" are written as "%0A" and "%25". A line is on the disk before its file is
- * moved, so a move may not have happened; a line that was cut short is ignored. */
+ * folder (see also folder_moves.c), the file's path below that, its path below the journal's
+ * folder, and its SHA-256. Control characters and "%" are written as "%0A" and "%25". A line is on
+ * the disk before its file is moved, so a move may not have happened; a line that was cut short is
+ * ignored. */
 #ifndef ICA_EXPORTS_MOVES_MOVE_JOURNAL_H
 #define ICA_EXPORTS_MOVES_MOVE_JOURNAL_H
 
@@ -50,5 +51,9 @@ enum ica_status ica_move_journal_replace(const char *folder, const struct ica_mo
                                          size_t n, struct ica_error *err) ICA_MUST_CHECK;
 
 void ica_move_journal_close(struct ica_move_journal *journal);
+
+/* The owned path of a journal's `name` below `folder`; NULL if it leads elsewhere. Anyone may have
+ * edited the journal, so its paths are checked against directory traversal. */
+char *ica_move_path(const char *folder, const char *name);
 
 #endif

@@ -6,7 +6,6 @@
 #include <errno.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/stat.h>
 
 #include "application/collections/derived/clean_up.h"
 #include "application/media/media_file.h"
@@ -54,8 +53,8 @@ static enum ica_status check_goes_on(const struct ica_photo_moves *moves, struct
                : ica_error_set(err, ICA_ECANCELLED, "The work was cancelled.");
 }
 
-static void note_failure(struct ica_photo_moves *moves, const char *path,
-                         const struct ica_error *failure)
+void ica_photo_moves_fail(struct ica_photo_moves *moves, const char *path,
+                          const struct ica_error *failure)
 {
     moves->report(moves->context, path, failure);
     if (moves->n_failed++ == 0) {
@@ -233,7 +232,7 @@ static void execute_plan(struct mover *mover, const struct plan *plan)
         if (!ica_move_file(plan->sources[i], plan->targets[i], mover->moves->monitor, &failure)) {
             continue;
         }
-        note_failure(mover->moves, plan->moves[i].from, &failure);
+        ica_photo_moves_fail(mover->moves, plan->moves[i].from, &failure);
         if (i == 0) {
             return;
         }
@@ -253,7 +252,7 @@ static enum ica_status move_photo(struct mover *mover, struct ica_spare_photo sp
         status = ica_move_journal_open(&mover->journal, mover->target.path, true, err);
     }
     if (!status && plan_photo(mover, &plan, spare, &failure)) {
-        note_failure(mover->moves, image_of(mover, spare.image)->path, &failure);
+        ica_photo_moves_fail(mover->moves, image_of(mover, spare.image)->path, &failure);
     } else if (!status) {
         status = ica_move_journal_add(&mover->journal, plan.moves, plan.n, err);
         if (!status) {
@@ -342,7 +341,7 @@ enum ica_status ica_photos_move_aside(struct ica_photo_moves *moves, struct ica_
         struct ica_error failure = {0};
         spare[n].image = i;
         if (ica_clean_up_check_removal(&rechecked, i, &spare[n].keeper, &failure)) {
-            note_failure(moves, snapshot->images->items[i].path, &failure);
+            ica_photo_moves_fail(moves, snapshot->images->items[i].path, &failure);
         } else {
             n++;
         }
@@ -355,42 +354,17 @@ enum ica_status ica_photos_move_aside(struct ica_photo_moves *moves, struct ica_
 
 /* ---- Moving photos back ---------------------------------------------------------------------- */
 
-/* The path of the journal's `name` below `folder`; NULL if it leads elsewhere. Anyone may have
- * edited the journal, so its paths are checked against directory traversal. */
-static char *path_below(const char *folder, const char *name)
-{
-    char relative[ICA_CONFINED_NAME_SIZE];
-    ica_confined_name(relative, name, true, 0);
-    char *path = strcmp(relative, name) == 0 ? ica_file_path(folder, relative) : NULL;
-    if (path && !ica_path_is_within(path, folder)) {
-        free(path);
-        return NULL;
-    }
-    return path;
-}
-
-static bool exists(const char *path)
-{
-    struct stat st;
-    return lstat(path, &st) == 0 || errno != ENOENT;
-}
-
-static bool has_hash(const char *path, const char *sha256)
-{
-    char found[ICA_SHA256_TEXT_SIZE];
-    return !ica_file_hash(path, found, NULL) && strcmp(found, sha256) == 0;
-}
-
 static enum ica_status restore_file(struct ica_photo_moves *moves, const struct ica_move *move,
                                     const char *away, const char *home, struct ica_error *err)
 {
-    bool is_away = has_hash(away, move->sha256);
+    bool is_away = ica_file_has_hash(away, move->sha256);
     /* It was never moved, or is back already; a move between disks may have left both. */
-    if (exists(home) && (!exists(away) || has_hash(home, move->sha256))) {
+    if (ica_path_exists(home) &&
+        (!ica_path_exists(away) || ica_file_has_hash(home, move->sha256))) {
         return ICA_OK;
     }
     if (!is_away) {
-        return exists(away)
+        return ica_path_exists(away)
                    ? ica_error_set(err, ICA_ECONFLICT, "It has changed since it was moved.")
                    : ica_error_set(err, ICA_ENOTFOUND, "It is no longer there.");
     }
@@ -405,17 +379,17 @@ static bool undo(struct ica_photo_moves *moves, const struct ica_move *move, uin
     struct ica_error failure = {0};
     if (ica_file_stamp(moves->snapshot->collection.folder).inode != inode) {
         (void)ica_error_set(&failure, ICA_ENOTFOUND, "The collection's disk is no longer mounted.");
-        note_failure(moves, move->to, &failure);
+        ica_photo_moves_fail(moves, move->to, &failure);
         return false;
     }
-    char *away = path_below(moves->folder, move->to);
-    char *home = path_below(moves->snapshot->collection.folder, move->from);
+    char *away = ica_move_path(moves->folder, move->to);
+    char *home = ica_move_path(moves->snapshot->collection.folder, move->from);
     enum ica_status status =
         away && home ? restore_file(moves, move, away, home, &failure)
                      : ica_error_set(&failure, ICA_EINVALID,
                                      "Its path in the journal points outside the folder.");
     if (status) {
-        note_failure(moves, move->to, &failure);
+        ica_photo_moves_fail(moves, move->to, &failure);
     }
     free(away);
     free(home);
@@ -474,7 +448,7 @@ enum ica_status ica_photos_move_back(struct ica_photo_moves *moves, struct ica_e
     if (status) {
         return status;
     }
-    if (!exists(home)) { /* a disk that is not mounted */
+    if (!ica_path_exists(home)) { /* a disk that is not mounted */
         return ica_error_set(err, ICA_ENOTFOUND, "The folder %.300s is missing.", home);
     }
     struct ica_move_journal journal;
@@ -501,8 +475,8 @@ size_t ica_photos_count_moved(const struct ica_collection *collection, const cha
     for (size_t i = 0; is_open && i < journal.n_moves; i++) {
         const struct ica_move *move = &journal.moves[i];
         if (!move->is_related && belongs_to(move, collection)) {
-            char *away = path_below(folder, move->to);
-            n += away && exists(away);
+            char *away = ica_move_path(folder, move->to);
+            n += away && ica_path_exists(away);
             free(away);
         }
     }

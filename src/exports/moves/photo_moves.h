@@ -23,6 +23,10 @@ struct ica_photo_moves {
     enum ica_status first_failure;
 };
 
+/* Report and count a file that stays where it is. */
+void ica_photo_moves_fail(struct ica_photo_moves *moves, const char *path,
+                          const struct ica_error *failure);
+
 /* Indices of a snapshot's images. */
 struct ica_spare_photo {
     size_t image;

@@ -9,8 +9,10 @@
 #include <stdlib.h>
 #include <string.h>
 #include <strings.h>
+#include <sys/xattr.h>
 #include <unistd.h>
 
+#include "base/file_io.h"
 #include "base/memory.h"
 #include "base/text.h"
 
@@ -116,4 +118,25 @@ bool ica_is_no_media_folder(const char *path)
 bool ica_is_library_folder(const char *path)
 {
     return matches(ica_path_name(path), LIBRARIES) || has_mark(path, ".ocdata|.ncdata|.immich");
+}
+
+/* An extended attribute, because scripts expect nothing but folders in the output. */
+#define SORTED_ATTRIBUTE "user.image-cluster-ai.sorted"
+
+bool ica_is_sorted_folder(const char *path)
+{
+    char mark[PATH_MAX];
+    (void)snprintf(mark, sizeof mark, "%s/" ICA_SORTED_MARK, path);
+    return getxattr(path, SORTED_ATTRIBUTE, NULL, 0) >= 0 || access(mark, F_OK) == 0;
+}
+
+bool ica_sorted_folder_mark(const char *path, bool is_sorted)
+{
+    char mark[PATH_MAX];
+    (void)snprintf(mark, sizeof mark, "%s/" ICA_SORTED_MARK, path);
+    if (!is_sorted) {
+        return removexattr(path, SORTED_ATTRIBUTE) == 0 || unlink(mark) == 0;
+    }
+    return ica_is_sorted_folder(path) || setxattr(path, SORTED_ATTRIBUTE, "1", 1, 0) == 0 ||
+           !ica_file_replace(mark, "", 0, NULL);
 }

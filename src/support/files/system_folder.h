@@ -16,4 +16,13 @@ bool ica_is_no_media_folder(const char *path);
 /* Whether `path` is the top of a library: a tree whose files another program's database lists. */
 bool ica_is_library_folder(const char *path);
 
+/* The file that marks a sorted folder where extended attributes cannot. */
+#define ICA_SORTED_MARK ".image-cluster-ai.sorted"
+
+/* Whether the folder `path` is marked as the output of `cluster`. */
+bool ica_is_sorted_folder(const char *path);
+
+/* Set or remove that mark; false on failure. */
+bool ica_sorted_folder_mark(const char *path, bool is_sorted);
+
 #endif

@@ -183,14 +183,13 @@ static void close_gaps(struct ica_found_list *list)
 
 static enum ica_status walk_folder(struct walk *walk, const char *folder);
 
-/* Count a folder that holds no photos of the user's own, and keep the first one's name. */
-static enum ica_status leave_out(struct walk *walk, const char *folder)
+/* Count a folder that is not entered, and keep the first one's name. */
+static enum ica_status leave_out(struct walk *walk, const char *folder, size_t *n, char **first)
 {
-    struct ica_found_list *list = walk->list;
-    if (list->n_left_out++ == 0) {
-        list->left_out = ica_text_copy(folder);
+    if ((*n)++ == 0) {
+        *first = ica_text_copy(folder);
     }
-    return list->left_out ? ICA_OK : ica_error_nomem(walk->err, "a path");
+    return *first ? ICA_OK : ica_error_nomem(walk->err, "a path");
 }
 
 /* A folder in a folder. */
@@ -203,10 +202,13 @@ static enum ica_status walk_deeper(struct walk *walk, const char *folder, const 
         return ICA_OK;
     }
     if (is_system_folder || ica_is_no_media_folder(folder)) {
-        return leave_out(walk, folder);
+        return leave_out(walk, folder, &walk->list->n_left_out, &walk->list->left_out);
     }
     bool again;
     enum ica_status status = enter(walk, facts, &again);
+    if (!status && !again && walk->options->skips_sorted && ica_is_sorted_folder(folder)) {
+        return leave_out(walk, folder, &walk->list->n_sorted, &walk->list->sorted);
+    }
     return status || again ? status : walk_folder(walk, folder);
 }
 
@@ -412,5 +414,6 @@ void ica_found_list_clear(struct ica_found_list *list)
     }
     free(list->items);
     free(list->left_out);
+    free(list->sorted);
     *list = (struct ica_found_list){0};
 }

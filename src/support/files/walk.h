@@ -34,6 +34,8 @@ struct ica_found_list {
     size_t n_folders;  /* subfolders skipped because the walk is not recursive */
     size_t n_left_out; /* folders that hold thumbnails, deleted files and the like */
     char *left_out;    /* owned; the first folder counted in `n_left_out` */
+    size_t n_sorted;   /* folders left out by `skips_sorted` */
+    char *sorted;      /* owned; the first of them */
     size_t n_excluded; /* files and folders that match `excluded` */
 };
 
@@ -43,6 +45,7 @@ struct ica_walk_options {
     size_t max_files; /* limit on the list, including non-images */
     const struct ica_path_patterns *excluded; /* may be NULL */
     const char *target; /* output folder, which is not entered; NULL or "": none */
+    bool skips_sorted;  /* earlier output is not entered either, unless it is given */
     const struct ica_monitor *monitor;
 };
 

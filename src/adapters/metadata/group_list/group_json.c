@@ -45,6 +45,9 @@ static const json_t *element_at(const json_t *list, const json_t *number)
                                                                   : NULL;
 }
 
+static enum ica_status read_label(const struct ica_list_reading *reading, const json_t *classes,
+                                  const json_t *path, const json_t *label, struct ica_error *err);
+
 /* ---- This program's reports, and records ----------------------------------------------------- */
 
 /* {"clusters": [{"description": "dogs", "unclustered": false}], "images": [{"id", "cluster"}]} */
@@ -64,10 +67,32 @@ static enum ica_status read_report(const struct ica_list_reading *reading, const
     return status;
 }
 
+/* A task of Label Studio's full export: {"data": {"image": "a.jpg"}, "annotations": [{"result":
+ * [{"value": {"choices": ["dog"]}}]}]}. Its image is the first member of "data" that names one. */
+static enum ica_status read_task(const struct ica_list_reading *reading, json_t *data,
+                                 const json_t *annotations, struct ica_error *err)
+{
+    const json_t *path = json_object_get(data, "image");
+    for (void *at = json_object_iter(data); at && !path; at = json_object_iter_next(data, at)) {
+        const char *text = json_string_value(json_object_iter_value(at));
+        path = text && ica_is_image_name(text) ? json_object_iter_value(at) : NULL;
+    }
+    const json_t *results = json_object_get(json_array_get(annotations, 0), "result");
+    const json_t *choices = NULL;
+    for (size_t i = 0; i < json_array_size(results) && !choices; i++) {
+        choices = json_object_get(json_object_get(json_array_get(results, i), "value"), "choices");
+    }
+    return read_label(reading, NULL, path, choices, err);
+}
+
 /* An object whose members are named like the columns of a table: {"path": "a.jpg", "label": 3}. */
 static enum ica_status read_record(const struct ica_list_reading *reading, json_t *record,
                                    struct ica_error *err)
 {
+    json_t *data = json_object_get(record, "data");
+    if (json_is_object(data) && json_object_get(record, "annotations")) {
+        return read_task(reading, data, json_object_get(record, "annotations"), err);
+    }
     const char *keys[ICA_MAX_LIST_COLUMNS];
     const json_t *members[ICA_MAX_LIST_COLUMNS + 1] = {0};
     size_t columns[ICA_N_LIST_COLUMNS];
@@ -79,6 +104,9 @@ static enum ica_status read_record(const struct ica_list_reading *reading, json_
     }
     ica_list_find_columns(reading, keys, n, columns);
     ica_list_tell_column(reading, keys, n, columns[ICA_COLUMN_GROUP]);
+    if (json_is_array(members[columns[ICA_COLUMN_GROUP]])) {
+        return read_label(reading, NULL, members[columns[0]], members[columns[1]], err);
+    }
     return visit(reading, members[columns[0]], members[columns[1]], members[columns[2]],
                  members[columns[3]], err);
 }

@@ -4,19 +4,76 @@
 #include "application/collections/derived/folder_labels.h"
 
 #include <stdlib.h>
+#include <string.h>
 
 #include "application/collections/derived/derived_result.h"
+#include "application/collections/grouping_import.h"
 #include "application/collections/learning/learning_vectors.h"
 #include "base/memory.h"
+#include "base/text.h"
 #include "base/top_k.h"
 #include "domain/vectors/dot.h"
 
-static enum ica_status make_dataset(struct ica_dataset *out, const struct ica_snapshot *snapshot,
-                                    struct ica_error *err)
+/* Whether the grouping was imported from the folders, which are then its names. */
+static bool is_of_folders(const struct ica_snapshot *snapshot, size_t grouping)
+{
+    const struct ica_decided_groups *groups = &snapshot->groups[grouping];
+    bool all = true;
+    for (size_t g = 0; g < groups->n_groups && all; g++) {
+        const struct ica_decided_group *group = &groups->items[g];
+        const char *path = snapshot->images->items[group->members[0]].path;
+        all = group->text && ica_text_starts_with(path, group->text) &&
+              path[strlen(group->text)] == '/';
+    }
+    return all;
+}
+
+/* False when out of memory. An image that joined a group later was never given that label. */
+static bool take_labels(struct ica_dataset *dataset, const struct ica_snapshot *snapshot,
+                        size_t grouping)
+{
+    const struct ica_grouping *stored = &snapshot->groupings->items[grouping];
+    const struct ica_decided_groups *groups = &snapshot->groups[grouping];
+    const char **labels = ica_array_new(dataset->n, sizeof *labels);
+    bool ok = labels != NULL;
+    for (size_t g = 0; g < groups->n_groups && ok; g++) {
+        for (size_t m = 0; m < groups->items[g].n_members; m++) {
+            labels[groups->items[g].members[m]] = ica_snapshot_group_name(&groups->items[g]);
+        }
+    }
+    for (size_t i = 0; i < stored->n_assignments && ok; i++) {
+        const struct ica_assignment *place = &stored->assignments[i];
+        size_t image = ica_snapshot_find_image(snapshot, place->image);
+        if (image != SIZE_MAX && place->group != ICA_NO_CLUSTER &&
+            place->position == ICA_LAST_POSITION) {
+            labels[image] = NULL;
+        }
+    }
+    for (size_t i = 0; i < dataset->n && ok; i++) {
+        struct ica_sample *sample = &dataset->samples[i];
+        ok = ica_sample_set_original_label(sample, labels[i] && !sample->photo ? labels[i] : "");
+    }
+    dataset->grouping = stored->id;
+    free(labels);
+    return ok;
+}
+
+enum ica_status ica_labelled_dataset_make(struct ica_dataset *out,
+                                          const struct ica_snapshot *snapshot,
+                                          struct ica_error *err)
 {
     const struct ica_snapshot_images *images = snapshot->images;
     enum ica_status status =
         ica_dataset_make(out, images->items, images->numbers, images->n, snapshot->decisions, err);
+    size_t end = snapshot->groupings->n;
+    while (end > 0 &&
+           strcmp(snapshot->groupings->items[end - 1].reason, ICA_IMPORTED_REASON) != 0) {
+        end--;
+    }
+    if (!status && end > 0 && !ica_dataset_has_class_folders(out) &&
+        !is_of_folders(snapshot, end - 1) && !take_labels(out, snapshot, end - 1)) {
+        status = ica_error_nomem(err, "the labels");
+    }
     for (size_t i = 0; i < out->n; i++) {
         if (images->items[i].is_hidden) {
             out->samples[i].omission = ICA_OMIT_HIDDEN;
@@ -120,9 +177,10 @@ enum ica_status ica_folder_labels_find(struct ica_folder_labels *out,
                                        const struct ica_snapshot *snapshot, size_t grouping,
                                        const struct ica_monitor *monitor, struct ica_error *err)
 {
-    enum ica_status status = make_dataset(&out->dataset, snapshot, err);
+    enum ica_status status = ica_labelled_dataset_make(&out->dataset, snapshot, err);
     status = status ? status : number_labels(out, err);
-    if (!status) {
+    if (!status) { /* labels would agree with their own grouping */
+        grouping = snapshot->groupings->items[grouping].id == out->dataset.grouping ? 0 : grouping;
         status = ica_agreement_find(snapshot->groups[grouping].groups, out->labels,
                                     snapshot->images->n, &out->agreement, err);
     }
@@ -144,7 +202,7 @@ enum ica_status ica_corrected_labels_find(struct ica_dataset *out,
                                           const struct ica_snapshot *snapshot,
                                           const struct ica_monitor *monitor, struct ica_error *err)
 {
-    enum ica_status status = make_dataset(out, snapshot, err);
+    enum ica_status status = ica_labelled_dataset_make(out, snapshot, err);
     bool needs_suggestions = false;
     for (size_t i = 0; i < out->n; i++) {
         needs_suggestions |= out->samples[i].verdict == ICA_VERDICT_WRONG;

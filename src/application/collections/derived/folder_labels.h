@@ -18,6 +18,12 @@ struct ica_folder_labels {
     struct ica_label_errors doubts; /* the suspects; images are indices in the snapshot */
 };
 
+/* The snapshot as a dataset, which borrows from it. If the folders are no classes, the newest
+ * imported grouping gives the labels. Clear `*out` whatever is returned. ICA_ENOMEM. */
+enum ica_status ica_labelled_dataset_make(struct ica_dataset *out,
+                                          const struct ica_snapshot *snapshot,
+                                          struct ica_error *err) ICA_MUST_CHECK;
+
 /* Compare the folders' classes with a grouping of the snapshot. Label errors ignore corrections, so
  * the list stays the same during a review. `*out` is to be cleared whatever is returned.
  * ICA_ECANCELLED, ICA_ENOMEM, and what the store fails with. */

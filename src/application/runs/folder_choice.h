@@ -1,0 +1,20 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Use case: add new images to folders that are already sorted, and find those that need new ones.
+ */
+#ifndef ICA_APPLICATION_RUNS_FOLDER_CHOICE_H
+#define ICA_APPLICATION_RUNS_FOLDER_CHOICE_H
+
+#include "application/runs/run.h"
+
+/* Finish a run that has both new images and examples from `n_folders` folders, instead of
+ * ica_run_finish(), and fail like it. `folders` has a number for each file: its folder if it is an
+ * example, else ICA_NOISE. Each new image gets a folder, or `n_folders` plus its cluster in
+ * `*result` if that needs a new one, or keeps ICA_NOISE. The clusters have descriptions only if
+ * they are categories or classes. Clear `*result` whatever is returned. */
+enum ica_status ica_run_choose_folders(struct ica_run *run,
+                                       const struct ica_grouping_options *options,
+                                       int32_t folders[], size_t n_folders,
+                                       struct ica_result *result,
+                                       struct ica_error *err) ICA_MUST_CHECK;
+
+#endif

@@ -1,0 +1,49 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* The target of `cluster --copy-to`, `--link-to` or `--move-to`. If it is sorted already, its
+ * folders are the groups: new images join them, or get new ones. */
+#ifndef ICA_CLI_SORTING_SORTED_TARGET_H
+#define ICA_CLI_SORTING_SORTED_TARGET_H
+
+#include "cli/feed.h"
+#include "cli/progress.h"
+#include "cli/sorting/sorted_files.h"
+#include "exports/folder_plan.h"
+
+/* Starts all zero, and is to be cleared whatever is returned. */
+struct ica_sorted_target {
+    const char *path;
+    bool is_sorted;   /* images are added to it */
+    bool is_own;      /* later runs may add to it without --like */
+    bool is_examples; /* --like names it */
+    struct ica_sorted_files files;
+    int32_t *there;  /* per input that was found: as from ica_sorted_files_match() */
+    int32_t *groups; /* per input: one of the folders, a new group beyond those, or ICA_NOISE */
+    size_t n_new;    /* images that are not there */
+    struct ica_result joint; /* the new images and the examples, grouped together */
+    struct ica_additions additions;
+};
+
+/* Find out what the target holds. Events and people are never added to. Fails with ICA_EINVALID if
+ * it has other files. Changes nothing. */
+enum ica_status ica_sorted_target_open(struct ica_sorted_target *self,
+                                       const struct ica_settings *settings,
+                                       struct ica_error *err) ICA_MUST_CHECK;
+
+/* Choose folders for the images that `feed` has found and the sorted target lacks. `classes` are
+ * those of --like, or NULL. Fails like a run. */
+enum ica_status
+ica_sorted_target_choose(struct ica_sorted_target *self, const struct ica_engine *engine,
+                         const struct ica_feed *feed, const struct ica_learnt_classes *classes,
+                         struct ica_progress *progress, struct ica_error *err) ICA_MUST_CHECK;
+
+/* Like ica_run_finish() for the run of that feed. If any image is new, or with --like, the groups
+ * are the chosen folders. Fills `additions`. */
+enum ica_status ica_sorted_target_finish(struct ica_sorted_target *self, struct ica_run *run,
+                                         const struct ica_feed *feed,
+                                         const struct ica_grouping_options *options,
+                                         struct ica_result *result,
+                                         struct ica_error *err) ICA_MUST_CHECK;
+
+void ica_sorted_target_clear(struct ica_sorted_target *self);
+
+#endif
