@@ -158,8 +158,8 @@ class CliTest(unittest.TestCase):
             for path in placed:
                 self.assertEqual(path.is_symlink(), flag == "--link-to")
                 self.assertEqual(path.read_bytes(), (ROOT / "samples" / path.name).read_bytes())
-            (self.folder / ("out" + flag) / "notes").touch()
-            again = run("cluster", "photos", flag, "out" + flag, cwd=self.folder)
+            (self.folder / ("other" + flag) / "notes").mkdir(parents=True)
+            again = run("cluster", "photos", flag, "other" + flag, cwd=self.folder)
             self.assertEqual(again.returncode, INVALID)
             self.assertIn(b"not empty", again.stderr)
 

@@ -89,14 +89,14 @@ class Copies(unittest.TestCase):
         (self.folder / "stick" / "System Volume Information").mkdir(parents=True)
         self.run_program("cluster", "photos", "--copy-to", "stick")
         self.assertEqual(self.copied("stick"), ["a.jpg"])
-        (self.folder / "stick" / "notes").touch()
-        _, messages = self.run_program("cluster", "photos", "--copy-to", "stick", status=INVALID)
+        self.put("other/notes")
+        _, messages = self.run_program("cluster", "photos", "--copy-to", "other", status=INVALID)
         self.assertIn("not empty", messages)
 
     def test_a_finished_run_again(self):
-        """A repeated run adds only new files, and refuses a folder with other content."""
+        """A repeated run adds only new files. A search refuses a folder with other content."""
         for i in range(2):
-            self.put(f"photos/{i}.jpg")
+            self.put(f"photos/{i}.jpg", SAMPLES[i])
         commands = {
             "out": ("cluster", "photos", "--clusters", "1", "--strategy", "kmeans", "--copy-to", "out"),
             "links": ("cluster", "photos", "--clusters", "1", "--strategy", "kmeans", "--link-to", "links"),
@@ -109,16 +109,16 @@ class Copies(unittest.TestCase):
                 _, messages = self.run_program(*command)
                 self.assertIn(f"2 of 2 files were already in {target}", messages)
                 self.assertEqual(self.copied(target), ["0.jpg", "1.jpg"])
-        self.put("photos/2.jpg")
+        self.put("photos/2.jpg", SAMPLES[2])
         for target, command in commands.items():
             with self.subTest(target=target):
                 _, messages = self.run_program(*command)
                 self.assertIn(f"2 of 3 files were already in {target}", messages)
                 self.assertEqual(self.copied(target), ["0.jpg", "1.jpg", "2.jpg"])
-                (self.folder / target / "01 mine").mkdir()
-                _, messages = self.run_program(*command, status=INVALID)
-                self.assertIn("contains files that this command would not create", messages)
-                self.assertEqual(self.copied(target), ["0.jpg", "1.jpg", "2.jpg"])
+        (self.folder / "found" / "01 mine").mkdir()
+        _, messages = self.run_program(*commands["found"], status=INVALID)
+        self.assertIn("contains files that this command would not create", messages)
+        self.assertEqual(self.copied("found"), ["0.jpg", "1.jpg", "2.jpg"])
 
     def test_a_full_disk(self):
         """Each file is there whole or not at all, the others come with the next run, and none twice."""
@@ -143,7 +143,7 @@ class Copies(unittest.TestCase):
         self.assertIn("No space left on device", messages)
         self.assertEqual(len(json.loads((self.folder / "answer-1m").read_text())["images"]), len(wanted))
         self.assertEqual(int(roomy.splitlines()[0]), 0)
-        self.assertEqual(sorted(line.split()[0] for line in roomy.splitlines()[1:]), wanted)
+        self.assertEqual(sorted(line.split()[0] for line in roomy.splitlines()[1:] if "/.image-cluster-ai.sorted" not in line), wanted)
         self.assertIn(f"{len(hashes)} of {len(wanted)} files were already in out",
                       (self.folder / "messages-64m").read_text())
 

@@ -86,7 +86,7 @@ class Like(unittest.TestCase):
         for option in ("--into mugs", "--by person", "--strategy kmeans", "--clusters 2"):
             self.assert_refused(f"--like sorted {option}", f"cannot be used with.* {option.split()[0]}")
         self.assert_refused("--save-classifier saved", "needs --like")
-        self.assert_refused("--like sorted --copy-to sorted", "empty")
+        self.assert_refused("--like sorted --copy-to new", "empty")
         self.assert_refused("--like new", "subfolder")
         self.assert_refused("--like missing", "No such file or folder")
         for n in range(2001):

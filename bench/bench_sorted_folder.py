@@ -1,0 +1,77 @@
+#!/usr/bin/env python3
+# SPDX-License-Identifier: Apache-2.0
+"""Keep a folder sorted: deliver labelled photos in four batches, and compare with one run on all of them.
+
+usage: bench_sorted_folder.py PROGRAM SET... [--images N] [-- OPTION...]
+
+Each SET has a folder per class. One class first comes with the third batch, and the largest folder is renamed before
+it. Prints the adjusted Rand index of the folders against the classes, where each unclustered image counts alone.
+"""
+import argparse
+import collections
+import pathlib
+import random
+import subprocess
+import sys
+import tempfile
+
+from bench_precision import adjusted_rand_index
+
+N_BATCHES = 4
+SUFFIXES = {".jpg", ".jpeg", ".png", ".webp"}
+
+
+def files_in(folder: pathlib.Path) -> list[pathlib.Path]:
+    return sorted(path for path in folder.rglob("*") if path.suffix.lower() in SUFFIXES)
+
+
+def folders_of(target: pathlib.Path) -> dict[int, str]:
+    """Each photo is named after its index."""
+    return {int(path.stem): path.stem if path.parent.name == "unclustered" else path.parent.name
+            for path in files_in(target)}
+
+
+def measure(command: list[str], photos: list[pathlib.Path], work: pathlib.Path) -> str:
+    classes = [path.parent.name for path in photos]
+    late = classes[0]
+    for i, path in enumerate(photos):
+        batch = 2 + i % 2 if classes[i] == late else i % N_BATCHES
+        (work / f"in/{batch}").mkdir(parents=True, exist_ok=True)
+        (work / f"in/{batch}/{i}{path.suffix}").symlink_to(path.resolve())
+
+    def sort(source: str, target: str) -> dict[int, str]:
+        subprocess.run([*command, "-r", source, "--link-to", target], cwd=work, check=True, stdout=subprocess.DEVNULL)
+        return folders_of(work / target)
+
+    def score(folders: dict[int, str]) -> float:
+        return adjusted_rand_index([(folder, classes.index(classes[i])) for i, folder in folders.items()])
+
+    once = sort("in", "once")
+    grown: dict[int, str] = {}
+    for batch in range(N_BATCHES):
+        if batch == 2:
+            (work / "grown" / collections.Counter(grown.values()).most_common(1)[0][0]).rename(work / "grown/mine")
+        grown = sort(f"in/{batch}", "grown")
+    is_stable = sort("in", "grown") == grown
+    counts = [len(list((work / target).glob("[!.]*"))) for target in ("once", "grown")]
+    return f"{score(once):.2f} | {score(grown):.2f} | {counts[0]} | {counts[1]} | {'nothing' if is_stable else 'FILES'}"
+
+
+def main() -> None:
+    end = sys.argv.index("--") if "--" in sys.argv else len(sys.argv)
+    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
+    parser.add_argument("program", type=pathlib.Path)
+    parser.add_argument("sets", type=pathlib.Path, nargs="+")
+    parser.add_argument("--images", type=int, default=320, help="how many are drawn from each set")
+    arguments = parser.parse_args(sys.argv[1:end])
+    command = [str(arguments.program.resolve()), "cluster", "--quiet", *sys.argv[end + 1:]]
+    print("| set | one run | four batches | folders: one run | four batches | a repeat changes |")
+    for folder in arguments.sets:
+        photos = files_in(folder)
+        random.Random(0).shuffle(photos)
+        with tempfile.TemporaryDirectory() as work:
+            print(f"| `{folder.name}` | {measure(command, photos[:arguments.images], pathlib.Path(work))} |", flush=True)
+
+
+if __name__ == "__main__":
+    main()
