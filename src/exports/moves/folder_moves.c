@@ -255,7 +255,8 @@ enum ica_status ica_folder_moves_resume(struct ica_photo_moves *moves, struct ic
     enum ica_status status = ica_move_journal_open(&journal, moves->folder, true, err);
     size_t first = find_last_run(&journal, &end);
     if (!status) {
-        status = move_in(moves, end > 0 ? journal.moves + first : NULL, end - first, true, err);
+        status = first < end ? move_in(moves, journal.moves + first, end - first, true, err)
+                             : set_pending(moves->folder, false, err);
     }
     ica_move_journal_close(&journal);
     return status;
