@@ -128,6 +128,10 @@ class Adding(FolderTest):
         self.put("in", "mug-1", "mug-3")
         self.cluster("in --copy-to out")
         self.assertEqual(self.folders()["00 mugs"], set(photos("mug", 1, 2, 3)))
+        self.put("one/00 mugs", *photos("mug", 1, 2))
+        self.put("odd", "clock-1")
+        self.cluster("odd --copy-to one")
+        self.assertEqual(self.folders("one")["unclustered"], {"clock-1"})
         self.put("years/2019 Lisbon", "mug-1")
         self.cluster("in --copy-to years", status=INVALID)
 

@@ -102,9 +102,11 @@ static void choose_for(const struct choice *self, const struct ica_result *resul
     int32_t common = is_new ? (int32_t)(self->n_folders + c) : vote.home;
     for (size_t m = 0; m < cluster->n_members; m++) {
         size_t row = cluster->members[m];
+        /* Small sets often form one group, so an image that fits no folder leaves its home. */
+        bool is_classified =
+            !result->descriptions && !is_new && (vote.is_divided || self->likely[row] == ICA_NOISE);
         if (self->given[row] == ICA_NOISE) {
-            folders[result->images[row].source] =
-                vote.is_divided && self->likely[row] != ICA_NOISE ? self->likely[row] : common;
+            folders[result->images[row].source] = is_classified ? self->likely[row] : common;
         }
     }
 }
