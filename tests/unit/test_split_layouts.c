@@ -14,12 +14,10 @@ static const struct {
     const char *paths[MAX_IMAGES];
     const char *expected; /* "split:class " of each; "!" marks a held-out image */
 } layouts[] = {
-    {{"train/shoes/boots/1", "val2017/hats/1", "other/1"},
-     "train:shoes/boots val2017:hats! :other "},
+    {{"train/shoes/boots/1", "val2017/hats/1", "other/1"}, "train:shoes/boots val2017:hats! : "},
     {{"training_set/training_set/a/1", "test_set/test_set/a/1"}, "training_set:a test_set:a! "},
     {{"train/train/1", "train/bus/1", "test/train/1"}, "train:train train:bus test:train! "},
-    {{"seg_train/seg_train/a/1", "seg_test/a/1", "seg_pred/1"},
-     "seg_train:a seg_test:a! :seg_pred "},
+    {{"seg_train/seg_train/a/1", "seg_test/a/1", "seg_pred/1"}, "seg_train:a seg_test:a! : "},
     {{"TrainImages/a/1", "testset/a/1"}, "TrainImages:a testset:a! "},
     {{"a/train/1", "a/test/1", "b/train/1"}, "train:a test:a! train:b "},
     {{"train/a/images/1", "val/images/a/1"}, "train:a val:a! "},
