@@ -88,7 +88,10 @@ pageTest("groups are shown before their better names, and edits are kept", () =>
     await titled(client, lights, CAPTION);
   });
 
-pageTest("the same in a collection", () => server.url, { widths: [1440] }, async (page) => {
+// The job may raise the revision just before an edit, which the page then sends again.
+const RESENT = /status of 412 .*decisions$/;
+
+pageTest("the same in a collection", () => server.url, { widths: [1440], tolerate: RESENT }, async (page) => {
   const client = new Client(page);
   const letGo = holdCaptions();
   PHOTOS.filter((path) => !path.endsWith("5.jpg")) // groups that the server has not described yet
