@@ -31,6 +31,7 @@ class EmbedOnce(unittest.TestCase):
         cls.home = pathlib.Path(tempfile.mkdtemp(prefix="ica-embed-once-"))
         cls.addClassCleanup(shutil.rmtree, cls.home)
         options = install_stand_in(cls.home / "data", "siglip")
+        (options["data_dir"] / "concepts/typical-photo.weights.tsv").unlink()  # the phrases of details would count as texts
         cls.flags = ["--models-dir", options["models_dir"], "--data-dir", options["data_dir"],
                      "--cache-dir", cls.home / "cache", "--log-level", "debug"]
 
