@@ -232,7 +232,7 @@ static enum ica_status cluster(struct ica_program *program, const struct ica_set
     status = status ? status : deliver(&job, &output, err);
     if (job.feed.has_no_images && *settings->move_to && job.target.is_sorted) {
         if (!settings->quiet) { /* an inbox that was emptied is no fault */
-            ica_complain("there is no image to move");
+            ica_complain("no images found, so nothing was moved");
         }
         status = ICA_OK;
     } else if (!status && !job.is_by_person && !*settings->like && !settings->dry_run) {

@@ -38,7 +38,7 @@ struct ica_feed {
     size_t n_skipped;
     size_t capacity;
     size_t n_others;
-    bool has_no_images; /* that is why it has failed */
+    bool has_no_images; /* the feed failed because it found no images */
     bool borrows_files; /* `found` is from ica_feed_list() */
 };
 

@@ -18,7 +18,7 @@ struct ica_like {
     struct ica_settings settings;             /* a shallow copy, for reading the examples */
     const struct ica_engine *engine;
     struct ica_learnt_classes classes;
-    const char **labels;        /* of a folder's files; in the memory of `classes` */
+    const char **labels;        /* each example file's class; `classes` owns them */
     struct ica_buffer warnings; /* one on each line */
 };
 

@@ -31,7 +31,6 @@ class EmbedOnce(unittest.TestCase):
         cls.home = pathlib.Path(tempfile.mkdtemp(prefix="ica-embed-once-"))
         cls.addClassCleanup(shutil.rmtree, cls.home)
         options = install_stand_in(cls.home / "data", "siglip")
-        (options["data_dir"] / "concepts/typical-photo.weights.tsv").unlink()  # the phrases of details would count as texts
         cls.flags = ["--models-dir", options["models_dir"], "--data-dir", options["data_dir"],
                      "--cache-dir", cls.home / "cache", "--log-level", "debug"]
 
@@ -111,6 +110,8 @@ class EmbedOnce(unittest.TestCase):
             self.assertEqual(inferences(server.read_log()), {})
         self.assertEqual(inferences(self.log_of("collections", "update", "photos")), {"text": len(NAMES)})
         self.empty_cache()  # as on another machine
+        table = self.home / "data/concepts/typical-photo.weights.tsv"  # without it, new groups embed no phrases for details
+        self.addCleanup(table.rename(table.with_suffix(".off")).rename, table)
         self.assertEqual(inferences(self.log_of("collections", "regroup", "photos", "--clusters", "2")), {})
 
 

@@ -190,7 +190,7 @@ class Moving(FolderTest):
         self.cluster("-r in --move-to out", *QUICK)
         self.assertEqual(sorted(tree(self.inbox)), ["sub/mug-1.CR2.pp3", "sub/notes.txt"])
         self.cluster("-r in --move-to out", *QUICK)
-        self.assertIn("no image to move", self.messages)
+        self.assertIn("no images found, so nothing was moved", self.messages)
         self.put("in", "mug-1", "mug-3")
         self.cluster("in --move-to out", *QUICK)
         self.assertIn("1 image was not moved", self.messages)

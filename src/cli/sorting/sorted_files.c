@@ -20,7 +20,7 @@
 
 /* The examples are limited, so that adding takes no longer as the folder grows. */
 #define ALL_EXAMPLES   1000
-#define LEAST_EXAMPLES 8 /* of each subfolder */
+#define LEAST_EXAMPLES 8 /* a subfolder may give this many, whatever the total */
 
 #define MAX_FILES   ((size_t)10000000)
 #define FAT_TIME_NS INT64_C(2000000000) /* FAT's timestamp resolution */
@@ -142,7 +142,7 @@ void ica_sorted_files_clear(struct ica_sorted_files *self)
 struct candidate {
     const struct ica_found *file;
     int32_t *match;                    /* an input's result; NULL for a sorted file */
-    int32_t folder;                    /* of a sorted file */
+    int32_t folder;                    /* the subfolder that a sorted file is in */
     char sha256[ICA_SHA256_TEXT_SIZE]; /* "" unless it was read */
 };
 

@@ -6,7 +6,7 @@
 #include "cli/settings.h"
 #include "support/files/walk.h"
 
-#define ICA_NOT_THERE (-2) /* in place of a folder's number or ICA_NOISE */
+#define ICA_NOT_THERE (-2) /* the sorted folder has no copy of the input file */
 
 /* Starts all zero. */
 struct ica_sorted_files {

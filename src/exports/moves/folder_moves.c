@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* A whole run is in the journal before its first file moves, so that it can be completed after a
- * kill without grouping the rest anew. Its entries have the run's name in place of a collection's
+ * kill without grouping the rest again. Its entries have the run's name in place of a collection's
  * id, and the absolute path of each file's own folder. */
 #include "exports/moves/folder_moves.h"
 

@@ -23,7 +23,7 @@ struct reader {
     struct ica_detail *details; /* per row */
     char (*prompts)[ICA_MAX_NAME_PROMPT];
     size_t n_rows;
-    const char *noun; /* of the current facet; borrowed from the table */
+    const char *noun; /* the word in the current facet's prompts; borrowed from the table */
 };
 
 static bool parse_branch(const struct ica_name_tree *tree, const char *item, struct ica_branch *out)
