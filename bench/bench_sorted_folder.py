@@ -2,15 +2,17 @@
 # SPDX-License-Identifier: Apache-2.0
 """Keep a folder sorted: deliver labelled photos in four batches, and compare with one run on all of them.
 
-usage: bench_sorted_folder.py PROGRAM SET... [--images N] [-- OPTION...]
+usage: bench_sorted_folder.py PROGRAM SET... [--images N] [--orders N] [-- OPTION...]
 
 Each SET has a folder per class. One class first comes with the third batch, and the largest folder is renamed before
 it. Prints the adjusted Rand index of the folders against the classes, where each unclustered image counts alone.
+It is the mean over several orders of delivery.
 """
 import argparse
 import collections
 import pathlib
 import random
+import statistics
 import subprocess
 import sys
 import tempfile
@@ -31,7 +33,7 @@ def folders_of(target: pathlib.Path) -> dict[int, str]:
             for path in files_in(target)}
 
 
-def measure(command: list[str], photos: list[pathlib.Path], work: pathlib.Path) -> str:
+def measure(command: list[str], photos: list[pathlib.Path], work: pathlib.Path) -> tuple[float, ...]:
     classes = [path.parent.name for path in photos]
     late = classes[0]
     for i, path in enumerate(photos):
@@ -54,7 +56,7 @@ def measure(command: list[str], photos: list[pathlib.Path], work: pathlib.Path) 
         grown = sort(f"in/{batch}", "grown")
     is_stable = sort("in", "grown") == grown
     counts = [len(list((work / target).glob("[!.]*"))) for target in ("once", "grown")]
-    return f"{score(once):.2f} | {score(grown):.2f} | {counts[0]} | {counts[1]} | {'nothing' if is_stable else 'FILES'}"
+    return score(once), score(grown), *counts, not is_stable
 
 
 def main() -> None:
@@ -63,14 +65,21 @@ def main() -> None:
     parser.add_argument("program", type=pathlib.Path)
     parser.add_argument("sets", type=pathlib.Path, nargs="+")
     parser.add_argument("--images", type=int, default=320, help="how many are drawn from each set")
+    parser.add_argument("--orders", type=int, default=3, help="how often they are shuffled and delivered")
     arguments = parser.parse_args(sys.argv[1:end])
     command = [str(arguments.program.resolve()), "cluster", "--quiet", *sys.argv[end + 1:]]
     print("| set | one run | four batches | folders: one run | four batches | a repeat changes |")
     for folder in arguments.sets:
         photos = files_in(folder)
         random.Random(0).shuffle(photos)
-        with tempfile.TemporaryDirectory() as work:
-            print(f"| `{folder.name}` | {measure(command, photos[:arguments.images], pathlib.Path(work))} |", flush=True)
+        photos = photos[:arguments.images]
+        runs = []
+        for order in range(arguments.orders):
+            with tempfile.TemporaryDirectory() as work:
+                runs.append(measure(command, random.Random(order).sample(photos, len(photos)), pathlib.Path(work)))
+        once, grown, n_once, n_grown, changes = map(statistics.mean, zip(*runs, strict=True))
+        print(f"| `{folder.name}` | {once:.2f} | {grown:.2f} | {n_once:.0f} | {n_grown:.0f} | "
+              f"{'FILES' if changes else 'nothing'} |", flush=True)
 
 
 if __name__ == "__main__":

@@ -122,6 +122,15 @@ class Adding(FolderTest):
         self.assertRegex(self.folder_of("balloon-4"), r"^\D*balloons$")
         self.cluster("out/new --move-to out", status=INVALID)
 
+    def test_a_mixed_folder_takes_new_images_only_if_it_is_the_users(self):
+        kinds = ("mug", "clock", "candle", "mushroom")
+        self.put("in", *photos("mug", 4, 5))
+        for target, folder, expected in (("ours", "00 things", "01 "), ("theirs", "Things", "Things")):
+            self.put(f"{target}/{folder}", *(name for kind in kinds for name in photos(kind, 1, 2, 3)))
+            self.cluster(f"in --copy-to {target}", *(("--like", target) if folder == "Things" else ()))
+            [found] = [name for name, stems in self.folders(target).items() if {"mug-4", "mug-5"} <= stems]
+            self.assertTrue(found.startswith(expected), found)
+
     def test_output_of_earlier_versions_has_no_mark(self):
         self.put("out/00 mugs", *photos("mug", 1, 2))
         self.put("out/01 clocks", *photos("clock", 1, 2))

@@ -1,71 +1,71 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* A classifier alone would put a new kind into the folder that is nearest to it. So the new images
- * are first grouped together with the examples, and a group with hardly any example is a new kind.
- * Other groups follow their examples. Users' folders need not be the program's groups, so the
- * classifier decides where several folders share a group, and for images in none. */
+ * are first grouped together with the examples. A group joins a folder of which it holds a large
+ * part, and otherwise gets a new one. So a mixed folder from a small first run does not keep
+ * growing. The classifier decides between folders that share a group, and for images in none. */
 #include "application/runs/folder_choice.h"
 
 #include <string.h>
 
 #include "application/runs/run_steps.h"
+#include "base/memory.h"
 #include "domain/agreement/classifier.h"
 
-#define STRAY_SHARE 0.2 /* a new kind's group may attract this share of examples */
-#define HOME_SHARE                                                                                 \
-    0.6 /* a folder with this share of a group's examples gets all its new images                  \
-         */
+#define LARGE_PART 0.3 /* chosen on the sets of bench/quality.md */
 
 struct choice {
     struct ica_run_scores *scores;
     const struct ica_clustering *clustering;
-    size_t n_folders;
+    const struct ica_target_folders *folders;
     int32_t *given;  /* per row: an example's folder, or ICA_NOISE */
     int32_t *likely; /* per row: the classifier's folder, or ICA_NOISE */
+    float *chances;  /* per row: the probability that this folder is right */
     size_t *sizes;   /* per folder: its examples */
-    size_t *votes;   /* per folder: those in the cluster at hand */
+    size_t *votes;   /* per folder: those in the cluster at hand; 0 if they are too few to count */
 };
 
-/* What the examples in a cluster say of it. */
 struct vote {
-    int32_t home;    /* the folder that has most of them; ICA_NOISE if they are only strays */
-    bool is_divided; /* several folders share the cluster */
+    int32_t home; /* the folder with most votes, or ICA_NOISE */
+    double share; /* its share of all votes */
 };
 
 static struct vote count_votes(const struct choice *self, const struct ica_cluster *cluster)
 {
-    int32_t home = ICA_NOISE;
-    size_t n_examples = 0;
-    size_t n_within = 0; /* folders that have most of their examples in this cluster */
-    memset(self->votes, 0, self->n_folders * sizeof *self->votes);
+    memset(self->votes, 0, self->folders->n * sizeof *self->votes);
     for (size_t m = 0; m < cluster->n_members; m++) {
-        int32_t folder = self->given[cluster->members[m]];
-        if (folder != ICA_NOISE) {
-            size_t votes = ++self->votes[folder];
-            n_examples++;
-            n_within += votes == self->sizes[folder] / 2 + 1;
-            home = home == ICA_NOISE || votes > self->votes[home] ? folder : home;
+        if (self->given[cluster->members[m]] != ICA_NOISE) {
+            self->votes[self->given[cluster->members[m]]]++;
         }
     }
-    if (n_within == 0 && (double)n_examples <= STRAY_SHARE * (double)cluster->n_members) {
-        return (struct vote){ICA_NOISE, false};
+    int32_t home = ICA_NOISE;
+    size_t n_votes = 0;
+    for (size_t folder = 0; folder < self->folders->n; folder++) {
+        /* A user's folder is meant to be as broad as it is, so it may hold many groups. */
+        size_t whole = self->folders->is_users[folder]
+                           ? ica_size_min(self->sizes[folder], cluster->n_members)
+                           : self->sizes[folder];
+        if ((double)self->votes[folder] <= LARGE_PART * (double)whole) {
+            self->votes[folder] = 0;
+        } else if (home == ICA_NOISE || self->votes[folder] > self->votes[home]) {
+            home = (int32_t)folder;
+        }
+        n_votes += self->votes[folder];
     }
-    return (struct vote){home, n_within > 1 ||
-                                   (double)self->votes[home] < HOME_SHARE * (double)n_examples};
+    return (struct vote){home, n_votes ? (double)self->votes[home] / (double)n_votes : 0};
 }
 
 static enum ica_status classify(const struct choice *self, struct ica_error *err)
 {
     struct ica_run_scores *scores = self->scores;
     size_t n = self->clustering->n;
-    int32_t *classes = ica_scratch_array(&scores->scratch, self->n_folders, sizeof *classes);
-    int32_t *folders = ica_scratch_array(&scores->scratch, self->n_folders, sizeof *folders);
+    int32_t *classes = ica_scratch_array(&scores->scratch, self->folders->n, sizeof *classes);
+    int32_t *folders = ica_scratch_array(&scores->scratch, self->folders->n, sizeof *folders);
     int32_t *labels = ica_scratch_array(&scores->scratch, n, sizeof *labels);
-    float *chances = ica_scratch_array(&scores->scratch, n, sizeof *chances);
     if (scores->scratch.failed) {
         return ica_error_nomem(err, "the folders");
     }
     size_t n_classes = 0;
-    for (size_t folder = 0; folder < self->n_folders; folder++) {
+    for (size_t folder = 0; folder < self->folders->n; folder++) {
         classes[folder] = (int32_t)n_classes;
         folders[n_classes] = (int32_t)folder;
         n_classes += self->sizes[folder] > 0;
@@ -83,9 +83,9 @@ static enum ica_status classify(const struct choice *self, struct ica_error *err
     struct ica_classifier classifier;
     enum ica_status status = ica_classifier_learn(&classifier, &images, labels, n_classes,
                                                   scores->work, &scores->scratch, err);
-    status = status
-                 ? status
-                 : ica_classifier_apply(&classifier, &images, scores->work, labels, chances, err);
+    status = status ? status
+                    : ica_classifier_apply(&classifier, &images, scores->work, labels,
+                                           self->chances, err);
     for (size_t row = 0; row < n && !status; row++) {
         self->likely[row] = labels[row] == ICA_NONE_OF_THESE ? ICA_NOISE : folders[labels[row]];
     }
@@ -96,32 +96,35 @@ static void choose_for(const struct choice *self, const struct ica_result *resul
                        int32_t folders[])
 {
     const struct ica_cluster *cluster = &result->clustering.clusters[c];
-    const struct vote vote =
-        cluster->unclustered ? (struct vote){ICA_NOISE, true} : count_votes(self, cluster);
-    bool is_new = vote.home == ICA_NOISE && !cluster->unclustered;
-    int32_t common = is_new ? (int32_t)(self->n_folders + c) : vote.home;
+    const struct vote vote = count_votes(self, cluster);
+    int32_t common = vote.home != ICA_NOISE ? vote.home : (int32_t)(self->folders->n + c);
+    /* A small set often forms one group, which then says nothing. */
+    bool is_group =
+        !cluster->unclustered && (result->descriptions || self->clustering->n_clusters > 1);
     for (size_t m = 0; m < cluster->n_members; m++) {
         size_t row = cluster->members[m];
-        /* Small sets often form one group, so an image that fits no folder leaves its home. */
-        bool is_classified =
-            !result->descriptions && !is_new && (vote.is_divided || self->likely[row] == ICA_NOISE);
+        int32_t likely = self->likely[row];
+        bool is_surer = likely != ICA_NOISE && self->votes[likely] > 0 &&
+                        (double)self->chances[row] > vote.share;
         if (self->given[row] == ICA_NOISE) {
-            folders[result->images[row].source] = is_classified ? self->likely[row] : common;
+            folders[result->images[row].source] = is_group && !is_surer ? common : likely;
         }
     }
 }
 
 static enum ica_status choose(struct ica_run_scores *scores, const struct ica_result *result,
-                              int32_t folders[], size_t n_folders, struct ica_error *err)
+                              int32_t folders[], const struct ica_target_folders *target,
+                              struct ica_error *err)
 {
     struct ica_scratch *scratch = &scores->scratch;
     struct choice self = {scores,
                           &result->clustering,
-                          n_folders,
+                          target,
                           ica_scratch_array(scratch, result->n_images, sizeof *self.given),
                           ica_scratch_array(scratch, result->n_images, sizeof *self.likely),
-                          ica_scratch_array(scratch, n_folders, sizeof *self.sizes),
-                          ica_scratch_array(scratch, n_folders, sizeof *self.votes)};
+                          ica_scratch_array(scratch, result->n_images, sizeof *self.chances),
+                          ica_scratch_array(scratch, target->n, sizeof *self.sizes),
+                          ica_scratch_array(scratch, target->n, sizeof *self.votes)};
     if (scratch->failed) {
         return ica_error_nomem(err, "the folders");
     }
@@ -142,7 +145,7 @@ static enum ica_status choose(struct ica_run_scores *scores, const struct ica_re
 
 enum ica_status ica_run_choose_folders(struct ica_run *run,
                                        const struct ica_grouping_options *options,
-                                       int32_t folders[], size_t n_folders,
+                                       int32_t folders[], const struct ica_target_folders *target,
                                        struct ica_result *result, struct ica_error *err)
 {
     struct ica_embedded_images images = {0};
@@ -154,7 +157,7 @@ enum ica_status ica_run_choose_folders(struct ica_run *run,
     if (!status && result->descriptions) {
         status = ica_run_describe(run, &images, &origin, result, err);
     }
-    status = status ? status : choose(&images.scores, result, folders, n_folders, err);
+    status = status ? status : choose(&images.scores, result, folders, target, err);
     ica_clustering_clear(&origin.subjects);
     ica_embedded_images_clear(&images);
     return status;

@@ -131,6 +131,15 @@ static enum ica_status run_jointly(struct ica_sorted_target *self, const struct 
     struct ica_settings unlimited = *settings; /* examples do not count towards --max-images */
     struct ica_feed feed = {0};
     struct ica_run *run = NULL;
+    struct ica_sorted_files *files = &self->files;
+    bool *is_users = ica_scratch_array(&files->memory, files->n_folders, sizeof *is_users);
+    const struct ica_target_folders target = {files->n_folders, is_users};
+    if (!is_users) {
+        return ica_error_nomem(err, "the folders");
+    }
+    for (size_t i = 0; i < target.n; i++) {
+        is_users[i] = self->is_examples || number_length(ica_path_name(files->folders[i])) == 0;
+    }
     unlimited.max_images = ICA_MAX_IMAGES;
     ica_progress_init(progress, engine->clock, list->n, settings->quiet);
     enum ica_status status = ica_feed_list(&feed, &unlimited, list->files, list->n, err);
@@ -146,8 +155,8 @@ static enum ica_status run_jointly(struct ica_sorted_target *self, const struct 
         status = ica_error_set(err, ICA_ECONFLICT, "The files are changing. Try again later.");
     }
     status = status ? status
-                    : ica_run_choose_folders(run, &settings->grouping, list->folders,
-                                             self->files.n_folders, &self->joint, err);
+                    : ica_run_choose_folders(run, &settings->grouping, list->folders, &target,
+                                             &self->joint, err);
     ica_run_close(run);
     ica_feed_clear(&feed);
     ica_progress_erase(progress);
