@@ -23,7 +23,7 @@
 -- lists hold 64-bit integers, and vectors 32-bit floats. Paths are blobs, as they may not be UTF-8.
 
 PRAGMA application_id = 0x49434143; -- "ICAC"
-PRAGMA user_version = 19;
+PRAGMA user_version = 20;
 
 ---- Collections and images ------------------------------------------------------------------------
 
@@ -45,7 +45,8 @@ CREATE TABLE collections (
     has_news INTEGER NOT NULL DEFAULT 0, -- images have changed, and no revision has announced it
     owner TEXT NOT NULL DEFAULT '', -- the id of an API key
     n_text_revisions INTEGER NOT NULL DEFAULT 0, -- how many latest revisions conflict with no edit
-    has_videos INTEGER NOT NULL DEFAULT 0 -- it takes videos as well as photos
+    has_videos INTEGER NOT NULL DEFAULT 0, -- it takes videos as well as photos
+    chosen_grouping INTEGER NOT NULL DEFAULT 0 -- the id of the one that the page shows, or 0
 );
 
 -- The API keys that a collection is shared with.

@@ -75,6 +75,8 @@ struct ica_collection_change {
     /* `grouping` only moves images between its existing categories. Changes based on the previous
      * revision remain valid. */
     bool keeps_groups;
+    /* 0: unchanged. Changes based on the previous revision remain valid. */
+    int64_t chosen_grouping;
     int64_t removed_grouping;            /* 0: none */
     const struct ica_decision *decision; /* a new decision; clears the redo history */
     bool keeps_people_redo;              /* `decision` leaves the redo history about people alone */

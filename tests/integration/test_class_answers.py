@@ -55,6 +55,59 @@ class Answers(CollectionTest):
         refused = subprocess.run([support.PROGRAM, "cluster", self.photos, "--like", saved], capture_output=True, text=True, check=False)
         self.assertRegex(refused.stderr, "classes.json: This file was written by a newer version")
 
+    def test_new_classes_keep_the_confirmed_images_whatever_they_start_from(self):
+        for kind in KINDS:
+            (self.photos / kind).mkdir()
+            for name in shots(kind):
+                (self.photos / name).rename(self.photos / kind / name)
+        self.command("update", "photos")
+        self.command("regroup", "photos", "--classes-from", "auto")
+        self.command("answer", "photos", "mine", "mug/mug-1.jpg")
+        self.command("answer", "photos", "", "mug/mug-2.jpg")
+        with self.serve() as server:
+            path = "/v1/collections/" + server.get("/v1/collections")["collections"][0]["id"]
+
+            def add(**settings):
+                grouping = server.send_json("POST", path + "/groupings", {"settings": settings}, "*").json["id"]
+                server.wait()
+                return grouping
+
+            def labels(grouping):
+                rows = server.get(f"{path}/dataset?grouping={grouping}")["images"]
+                return {row["path"].split("/")[1]: row["label"] or None for row in rows}
+
+            # Each start, and what it calls the clocks and the mushrooms.
+            for draft, clocks, mushrooms in (("labels", "clock", "mushroom"), (1, "clocks", "mushrooms"),
+                                             (add(into="Clocks, fungi"), "Clocks", "fungi")):
+                grouping = add(classes_from=2, draft=draft)
+                found = labels(grouping)
+                self.assertEqual([found[name] for name in ("mug-1.jpg", "mug-2.jpg", "clock-3.jpg", "mushroom-3.jpg")],
+                                 ["mine", None, clocks, mushrooms], draft)
+                self.assertEqual(server.get(f"{path}/review?grouping={grouping}")["confirmed"], 2)
+            # The name "mushrooms" alone would draw no clock, but a class that lives on keeps its images.
+            server.decide(path, "*", kind="name", grouping=2, text="candles",
+                          group=next(one["id"] for one in server.get(path + "/review?grouping=2")["classes"] if one["name"] == "clocks"))
+            self.assertEqual(labels(add(classes_from=2, draft=add(into="candles, mushrooms")))["clock-3.jpg"], "candles")
+            for settings, status in ({"draft": 1}, 400), ({"classes_from": 1, "draft": "x"}, 400), ({"classes_from": 1, "draft": 99}, 404):
+                self.assertEqual(server.send_json("POST", path + "/groupings", {"settings": settings}, "*").status, status)
+            self.assertEqual(server.request("GET", path + "/dataset?grouping=99").status, 404)
+
+    def test_the_chosen_grouping_is_stored_and_changes_no_default(self):
+        self.command("regroup", "photos", "--classes-from", "auto")
+        with self.serve() as server:
+            path = "/v1/collections/" + server.get("/v1/collections")["collections"][0]["id"]
+            before, groups = server.get(path), server.get(path + "/groups")["groups"]
+            self.assertIsNone(before["chosen_grouping"])
+            self.assertEqual(server.send_json("PATCH", path, {"chosen_grouping": 9}, "*").status, 404)
+            self.assertEqual(server.send_json("PATCH", path, {"chosen_grouping": 2}, "*").json["chosen_grouping"], 2)
+            self.assertEqual(server.get(path + "/groups")["groups"], groups)
+            edit = server.decide(path, f'"{before["revision"]}"', kind="favourite", images=[1], on=True)
+            self.assertLess(edit.status, 300, "a choice conflicts with no edit")
+        with self.serve() as server:
+            self.assertEqual(server.get(path)["chosen_grouping"], 2)
+            server.request("DELETE", path + "/groupings/2", None, {"If-Match": "*"})
+            self.assertIsNone(server.get(path)["chosen_grouping"])
+
     def test_one_rule_for_names(self):
         self.command("regroup", "photos", "--classes-from", "auto")
         self.command("answer", "photos", "clocks\r", "clock-1.jpg")

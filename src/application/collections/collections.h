@@ -138,6 +138,11 @@ enum ica_status ica_collections_put_grouping(struct ica_collections *self, const
                                              const char *settings,
                                              struct ica_error *err) ICA_MUST_CHECK;
 
+/* Record which grouping the page shows on every device. ICA_ENOTFOUND, ICA_ECONFLICT. */
+enum ica_status ica_collections_choose_grouping(struct ica_collections *self, const char *id,
+                                                int64_t grouping,
+                                                struct ica_error *err) ICA_MUST_CHECK;
+
 /* ICA_EINVALID (it is the last one), ICA_ENOTFOUND, ICA_ECONFLICT. */
 enum ica_status ica_collections_remove_grouping(struct ica_collections *self, const char *id,
                                                 int64_t revision, int64_t grouping,

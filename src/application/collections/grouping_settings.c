@@ -67,6 +67,13 @@ enum ica_status ica_grouping_settings_read(const char *settings,
     for (const char *name, *value; !status && (name = ica_settings_text_next(&rest, &value));) {
         if (strcmp(name, ICA_VOCABULARY_OPTION) == 0) {
             out->stored_settings = settings;
+        } else if (strcmp(name, ICA_DRAFT) == 0) {
+            status = ica_grouping_draft(settings) && ica_grouping_classes_from(settings)
+                         ? ICA_OK
+                         : ica_error_set(err, ICA_EINVALID,
+                                         "The option \"" ICA_DRAFT
+                                         "\" takes the id of a grouping or \"labels\", and needs "
+                                         "\"" ICA_CLASSES_FROM "\".");
         } else if (*name) {
             status = set_option(name, value, out, err);
         }

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Adds, changes and deletes groupings: the alternative ways to group one collection. */
+/* Adds, changes, chooses and deletes groupings: the alternative ways to group one collection. */
 #include "application/collections/optimistic_change.h"
 
 #include <stdio.h>
@@ -93,6 +93,7 @@ static enum ica_status match_twin(void *context, const struct ica_grouping_summa
     const struct ica_grouping *other = &summary->grouping;
     if (ica_grouping_classes_from(other->settings) !=
             ica_grouping_classes_from(search->builder->settings) ||
+        ica_grouping_draft(other->settings) ||
         strcmp(other->name, search->builder->name ? search->builder->name : "") != 0) {
         return ICA_OK;
     }
@@ -128,8 +129,9 @@ static enum ica_status make_grouping(struct ica_change_maker *base,
     struct grouping_builder *builder = (struct grouping_builder *)base;
     struct ica_found_grouping found;
     bool is_due = false;
-    bool makes_classes =
-        !builder->id && builder->settings && ica_grouping_classes_from(builder->settings);
+    bool makes_classes = !builder->id && builder->settings &&
+                         ica_grouping_classes_from(builder->settings) &&
+                         !ica_grouping_draft(builder->settings);
     enum ica_status status = makes_classes ? reuse_classes(builder, queries, &is_due, err) : ICA_OK;
     status = status ? status : ica_lookup_grouping(queries, builder->id, &found, err);
     if (status) {
@@ -149,6 +151,8 @@ static enum ica_status make_grouping(struct ica_change_maker *base,
     builder->grouping.is_due |= is_due;
     int64_t from = builder->id ? 0 : ica_grouping_classes_from(builder->grouping.settings);
     status = status || !from ? status : begin_classes(&builder->grouping, from, queries, err);
+    int64_t draft = from ? ica_grouping_draft(builder->grouping.settings) : 0;
+    status = status || draft <= 0 ? status : begin_classes(&builder->grouping, draft, queries, err);
     *(builder->id ? &change->grouping_settings : &change->grouping) = &builder->grouping;
     return status;
 }
@@ -171,36 +175,45 @@ enum ica_status ica_collections_put_grouping(struct ica_collections *self, const
     return status;
 }
 
-struct removal {
+/* Chooses a grouping, or deletes it. */
+struct verdict {
     struct ica_change_maker base;
     int64_t grouping;
+    bool deletes;
 };
 
-static enum ica_status make_removal(struct ica_change_maker *base,
+static enum ica_status make_verdict(struct ica_change_maker *base,
                                     struct ica_collection_queries *queries,
                                     struct ica_collection_change *change, struct ica_error *err)
 {
-    const struct removal *removal = (const struct removal *)base;
+    const struct verdict *verdict = (const struct verdict *)base;
     struct ica_found_grouping found;
-    enum ica_status status = ica_lookup_grouping(queries, removal->grouping, &found, err);
+    enum ica_status status = ica_lookup_grouping(queries, verdict->grouping, &found, err);
     if (status) {
         return status;
     }
-    if (!found.id || removal->grouping == 0) {
+    if (!found.id || verdict->grouping == 0) {
         return ica_error_set(err, ICA_ENOTFOUND, "Grouping %lld not found.",
-                             (long long)removal->grouping);
+                             (long long)verdict->grouping);
     }
-    if (found.n_groupings == 1) {
+    if (verdict->deletes && found.n_groupings == 1) {
         return ica_error_set(err, ICA_EINVALID, "Cannot delete a collection's only grouping.");
     }
-    change->removed_grouping = removal->grouping;
+    *(verdict->deletes ? &change->removed_grouping : &change->chosen_grouping) = verdict->grouping;
     return ICA_OK;
+}
+
+enum ica_status ica_collections_choose_grouping(struct ica_collections *self, const char *id,
+                                                int64_t grouping, struct ica_error *err)
+{
+    struct verdict choice = {.base.make = make_verdict, .grouping = grouping};
+    return ica_optimistic_change(self, id, 0, &choice.base, err);
 }
 
 enum ica_status ica_collections_remove_grouping(struct ica_collections *self, const char *id,
                                                 int64_t revision, int64_t grouping,
                                                 struct ica_error *err)
 {
-    struct removal removal = {.base.make = make_removal, .grouping = grouping};
+    struct verdict removal = {.base.make = make_verdict, .grouping = grouping, .deletes = true};
     return ica_optimistic_change(self, id, revision, &removal.base, err);
 }

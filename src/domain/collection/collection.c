@@ -35,7 +35,7 @@ size_t ica_member_sample_overlap(const struct ica_member_sample *sample, const i
 
 bool ica_group_changed_much(size_t n_before, size_t n_now, size_t n_shared)
 {
-    return 5 * n_shared < 4 * (n_before > n_now ? n_before : n_now);
+    return n_now > 0 && 2 * n_shared <= (n_before > n_now ? n_before : n_now);
 }
 
 /* ---- Roles of API keys ----------------------------------------------------------------------- */
@@ -145,11 +145,22 @@ bool ica_grouping_is_by_event(const char *settings)
     return has_setting(settings, "strategy", "events");
 }
 
-int64_t ica_grouping_classes_from(const char *settings)
+static int64_t id_in(const char *settings, const char *name)
 {
     char value[ICA_MAX_OPTION_NAME];
-    ica_settings_text_get(settings, ICA_CLASSES_FROM, value, sizeof value);
+    ica_settings_text_get(settings, name, value, sizeof value);
     return value[strspn(value, "0123456789")] ? 0 : strtoll(value, NULL, 10);
+}
+
+int64_t ica_grouping_classes_from(const char *settings)
+{
+    return id_in(settings, ICA_CLASSES_FROM);
+}
+
+int64_t ica_grouping_draft(const char *settings)
+{
+    return has_setting(settings, ICA_DRAFT, "labels") ? ICA_DRAFT_OF_LABELS
+                                                      : id_in(settings, ICA_DRAFT);
 }
 
 bool ica_grouping_is_by_category(const char *settings)

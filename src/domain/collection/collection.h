@@ -35,8 +35,8 @@ struct ica_member_sample ica_member_sample_take(const int64_t members[], size_t 
 size_t ica_member_sample_overlap(const struct ica_member_sample *sample, const int64_t members[],
                                  size_t n);
 
-/* Whether a group needs a new text: more than a fifth of its images have left or are new. The page
- * has the same rule (web/js/collection/texts.js). */
+/* Whether a group needs a new text: half of its images have left, or half are new. A correction of
+ * a few images renames nothing. */
 bool ica_group_changed_much(size_t n_before, size_t n_now, size_t n_shared);
 
 /* ---- Roles of API keys ---- */
@@ -100,6 +100,7 @@ struct ica_collection {
     int64_t groupings_revision;
     int64_t decisions_revision;
     int64_t n_text_revisions; /* how many of the latest revisions conflict with no other change */
+    int64_t chosen_grouping;  /* the id of the one that the page shows; 0: none was chosen */
     bool has_videos;          /* the videos in its folder are included */
     bool has_news; /* images were added or changed, and no revision has announced it yet */
 };
@@ -225,6 +226,13 @@ bool ica_grouping_is_by_event(const char *settings);
 
 /* The grouping whose groups the settings take as their classes; 0 if there is none. */
 int64_t ica_grouping_classes_from(const char *settings);
+
+#define ICA_DRAFT           "draft"
+#define ICA_DRAFT_OF_LABELS (-1)
+
+/* What those classes start from instead, so that `classes_from` gives only its confirmed images: a
+ * grouping's id, or ICA_DRAFT_OF_LABELS for "labels"; 0 if the settings name nothing valid. */
+int64_t ica_grouping_draft(const char *settings);
 
 /* Whether the settings have `classes_from`, `into`, or `by` with anything but the subject. */
 bool ica_grouping_is_by_category(const char *settings);

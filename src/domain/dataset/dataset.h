@@ -65,6 +65,7 @@ enum ica_dataset_rows {
 struct ica_dataset_query {
     int rows;          /* enum ica_dataset_rows */
     const char *split; /* NULL or "": all */
+    int64_t grouping;  /* the id of one whose groups are the labels; 0: the corrected folders are */
     bool drops_leaks;
     bool drops_duplicates;
 };

@@ -233,6 +233,8 @@ enum MHD_Result ica_http_collection_reply(struct ica_http_request *request)
     json_t *groupings = json_array();
     enum ica_status status = queries->ops->groupings(queries, append_grouping, groupings, &error);
     (void)json_object_set_new(json, "groupings", groupings);
+    int64_t chosen = queries->reader.collection.chosen_grouping;
+    (void)json_object_set_new(json, "chosen_grouping", chosen ? json_integer(chosen) : json_null());
     enum ica_analysis_state faces = ICA_ANALYSIS_OFF;
     status = status ? status : queries->ops->analysis_state(queries, ICA_FACES, &faces, &error);
     (void)json_object_set_new(json, "people",
@@ -274,7 +276,10 @@ enum MHD_Result ica_http_collection_change_reply(struct ica_http_request *reques
     bool has_folder = ica_http_member_text(&members, "folder", folder, sizeof folder);
     bool wants_videos = false;
     bool has_videos = ica_http_member_flag(&members, "videos", &wants_videos);
-    if (!has_folder && !has_videos) {
+    uint64_t chosen = 0;
+    bool chooses = ica_http_member_size(&members, "chosen_grouping", 1,
+                                        (uint64_t)ica_http_grouping_option.max, &chosen);
+    if (!has_folder && !has_videos && !chooses) {
         ica_http_members_require(&members, "name");
     }
     bool has_name = ica_http_member_text(&members, "name", name, sizeof name);
@@ -285,9 +290,15 @@ enum MHD_Result ica_http_collection_change_reply(struct ica_http_request *reques
         return ica_http_reply_problem(request);
     }
     char path[PATH_MAX];
-    enum ica_status status = ica_collections_change(
-        request->service->config.collections, collection.id, collection.revision,
-        has_name ? name : NULL, has_folder ? ica_folder_path_find(folder, path) : NULL, &error);
+    enum ica_status status =
+        chooses ? ica_collections_choose_grouping(request->service->config.collections,
+                                                  collection.id, (int64_t)chosen, &error)
+                : ICA_OK;
+    if (!status && (has_name || has_folder || has_videos)) {
+        status = ica_collections_change(
+            request->service->config.collections, collection.id, collection.revision,
+            has_name ? name : NULL, has_folder ? ica_folder_path_find(folder, path) : NULL, &error);
+    }
     if (!status && has_videos) {
         status = ica_collection_videos_switch(request->service->config.collections, collection.id,
                                               wants_videos, &error);

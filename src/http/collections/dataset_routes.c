@@ -23,6 +23,7 @@ struct parameters {
     int format;
     int rows;
     const char *split;
+    uint64_t grouping;
     int drop_leaks;
     int drop_duplicates;
 };
@@ -34,6 +35,7 @@ static const struct ica_option options[] = {
     {.name = "format", .type = ICA_OPTION_CHOICE, INTO(format), .fallback = "json", .choices = formats},
     {.name = "rows", .type = ICA_OPTION_CHOICE, INTO(rows), .fallback = "kept", .choices = row_names},
     {.name = "split", .type = ICA_OPTION_TEXT, INTO(split)},
+    {.name = "grouping", .type = ICA_OPTION_NUMBER, INTO(grouping), .max = 1000000},
     {.name = "drop_leaks", .type = ICA_OPTION_CHOICE, INTO(drop_leaks), .choices = ica_http_truths},
     {.name = "drop_duplicates", .type = ICA_OPTION_CHOICE, INTO(drop_duplicates), .choices = ica_http_truths},
 };
@@ -78,6 +80,7 @@ enum MHD_Result ica_http_dataset_reply(struct ica_http_request *request)
     }
     const struct ica_dataset_query query = {.rows = wanted.rows,
                                             .split = wanted.split,
+                                            .grouping = (int64_t)wanted.grouping,
                                             .drops_leaks = wanted.drop_leaks,
                                             .drops_duplicates = wanted.drop_duplicates};
     const struct ica_monitor monitor = ica_http_client_monitor(request);

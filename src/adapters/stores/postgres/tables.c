@@ -462,6 +462,9 @@ static const char inodes_and_merges[] =
     "  EXECUTE FUNCTION requeue_image();"
     "UPDATE images SET facts_stamp = -1 WHERE format IN ('png', 'tiff', 'pnm', 'jp2');";
 
+static const char chosen_grouping[] =
+    "ALTER TABLE collections ADD chosen_grouping bigint NOT NULL DEFAULT 0;";
+
 const struct ica_postgres_migration ica_postgres_migrations[] = {
     {1, images},
     {1, embeddings},
@@ -485,6 +488,7 @@ const struct ica_postgres_migration ica_postgres_migrations[] = {
     {9, drafts},
     {9, job_attempts},
     {10, inodes_and_merges},
+    {11, chosen_grouping},
     {0, NULL},
 };
 

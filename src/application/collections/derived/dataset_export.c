@@ -12,6 +12,7 @@
 #include "application/collections/derived/turned_leaks.h"
 #include "base/memory.h"
 #include "base/text.h"
+#include "domain/themes/contents.h"
 
 #define MAX_SPLITS_TEXT 200
 
@@ -204,13 +205,37 @@ static enum ica_status mark_turned_leaks(struct ica_dataset *dataset,
     return status;
 }
 
+static enum ica_status label_by_groups(struct ica_dataset *out, const struct ica_snapshot *snapshot,
+                                       int64_t id, struct ica_error *err)
+{
+    size_t grouping = ica_snapshot_find_grouping(snapshot, id);
+    if (grouping == SIZE_MAX) {
+        return ica_error_set(err, ICA_ENOTFOUND, "Grouping %lld not found.", (long long)id);
+    }
+    enum ica_status status = ica_labelled_dataset_make(out, snapshot, err);
+    for (size_t i = 0; i < out->n; i++) {
+        out->samples[i].label = "";
+    }
+    const struct ica_decided_groups *groups = &snapshot->groups[grouping];
+    for (size_t g = 0; g < groups->n_groups && !status; g++) {
+        const char *name = ica_snapshot_group_name(&groups->items[g]);
+        for (size_t m = 0; m < groups->items[g].n_members && !ica_theme_is_other(name); m++) {
+            struct ica_sample *sample = &out->samples[groups->items[g].members[m]];
+            sample->label = sample->photo ? "" : name;
+        }
+    }
+    return status;
+}
+
 enum ica_status ica_dataset_export_plan(struct ica_dataset *out,
                                         struct ica_collections *collections,
                                         const struct ica_snapshot *snapshot,
                                         const struct ica_dataset_query *query,
                                         const struct ica_monitor *monitor, struct ica_error *err)
 {
-    enum ica_status status = ica_corrected_labels_find(out, collections, snapshot, monitor, err);
+    enum ica_status status =
+        query->grouping ? label_by_groups(out, snapshot, query->grouping, err)
+                        : ica_corrected_labels_find(out, collections, snapshot, monitor, err);
     status = status ? status : check_split(out, query->split, err);
     status = status ? status : mark_duplicates(out, collections, snapshot, query, monitor, err);
     if (!status && out->has_splits) {

@@ -8,9 +8,9 @@
 #include "ports/report.h"
 
 /* Fill the all-zero `out` with corrected labels, near-duplicates, omissions and targets. It borrows
- * from the snapshot, and is to be cleared whatever is returned. ICA_ENOTFOUND (no such split, or
- * the query needs near-duplicates and the images cannot be compared), ICA_ECANCELLED, ICA_ENOMEM,
- * and what the store fails with. */
+ * from the snapshot, and is to be cleared whatever is returned. ICA_ENOTFOUND (no such split or
+ * grouping, or the query needs near-duplicates and the images cannot be compared), ICA_ECANCELLED,
+ * ICA_ENOMEM, and what the store fails with. */
 enum ica_status
 ica_dataset_export_plan(struct ica_dataset *out, struct ica_collections *collections,
                         const struct ica_snapshot *snapshot, const struct ica_dataset_query *query,

@@ -11,7 +11,6 @@
 #include "application/collections/update/grouping_update.h"
 #include "base/memory.h"
 #include "domain/collection/classes.h"
-#include "domain/themes/contents.h"
 
 uint32_t ica_images_stamp(const struct ica_snapshot_images *images)
 {
@@ -36,63 +35,6 @@ int64_t ica_category_find(const struct ica_grouping *grouping, const char *name)
         }
     }
     return ICA_NO_CLUSTER;
-}
-
-/* ---- Taking another grouping's groups as the draft ---- */
-
-/* Groups of the same name become one class, and hidden ones and "Other photos" none. */
-static int64_t add_class(struct ica_class_sorting *self, const struct ica_decided_group *group,
-                         struct ica_group_text texts[])
-{
-    const char *name = ica_snapshot_group_name(group);
-    if (group->is_hidden || ica_theme_is_other(name)) {
-        return ICA_NO_CLUSTER;
-    }
-    int64_t id = *name ? ica_category_find(&self->out, name) : ICA_NO_CLUSTER;
-    if (id == ICA_NO_CLUSTER) {
-        id = self->next_group++;
-        texts[self->out.n_texts++] = (struct ica_group_text){.group = id, .text = name, .score = 1};
-    }
-    return id;
-}
-
-static enum ica_status copy_groups(struct ica_class_sorting *self, int64_t from,
-                                   struct ica_scratch *memory, struct ica_error *err)
-{
-    const struct ica_snapshot *snapshot = self->snapshot;
-    const int64_t *numbers = snapshot->images->numbers;
-    size_t source = ica_snapshot_find_grouping(snapshot, from);
-    if (source == SIZE_MAX) { /* it was removed meanwhile, so users start without classes */
-        return ICA_OK;
-    }
-    const struct ica_decided_groups *groups = &snapshot->groups[source];
-    struct ica_grouping *out = &self->out;
-    struct ica_group_text *texts = ica_scratch_array(memory, groups->n_groups, sizeof *texts);
-    struct ica_assignment *places = ica_scratch_array(memory, groups->n, sizeof *places);
-    struct ica_draft *drafts = ica_scratch_array(memory, groups->n, sizeof *drafts);
-    if (memory->failed ||
-        !ica_decisions_revise_drafts(snapshot->decisions, &snapshot->groupings->items[source],
-                                     numbers, groups->n, drafts)) {
-        return ica_error_nomem(err, "the classes");
-    }
-    out->texts = texts;
-    out->assignments = places;
-    out->drafts = drafts;
-    out->n_texts = 0;
-    out->n_assignments = out->n_drafts = groups->n;
-    for (size_t i = 0; i < groups->n; i++) {
-        places[i] = (struct ica_assignment){numbers[i], ICA_NO_CLUSTER, ICA_LAST_POSITION};
-        drafts[i].group = ICA_NO_CLUSTER;
-    }
-    for (size_t g = 0; g < groups->n_groups; g++) {
-        int64_t id = add_class(self, &groups->items[g], texts);
-        for (size_t m = 0; m < groups->items[g].n_members && id != ICA_NO_CLUSTER; m++) {
-            size_t i = groups->items[g].members[m];
-            places[i].position = (uint32_t)m;
-            places[i].group = drafts[i].group = id;
-        }
-    }
-    return ICA_OK;
 }
 
 /* ---- Sorting ---- */
@@ -165,7 +107,7 @@ enum ica_status ica_classes_sort(struct ica_class_sorting *self, struct ica_erro
     struct ica_class_study study = {0};
     int64_t from = ica_grouping_classes_from(out->settings);
     enum ica_status status =
-        from && out->is_due ? copy_groups(self, from, &study.memory, err) : ICA_OK;
+        from && out->is_due ? ica_classes_draft(self, &study.memory, err) : ICA_OK;
     out->is_due = false;
     out->answers_stamp = ica_classes_answers_stamp(snapshot->decisions, out);
     if (!from && out->answers_stamp && out->n_drafts == 0) {

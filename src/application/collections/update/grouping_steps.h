@@ -112,6 +112,11 @@ struct ica_class_sorting {
     size_t n_moved;
 };
 
+/* Give `out`, which has `classes_from`, its first classes. Its arrays then belong to `memory`.
+ * Fails like ica_corrected_labels_find(). */
+enum ica_status ica_classes_draft(struct ica_class_sorting *sorting, struct ica_scratch *memory,
+                                  struct ica_error *err) ICA_MUST_CHECK;
+
 /* Revise `out` and store it; its arrays are invalid afterwards. Fails like ica_grouping_put(). */
 enum ica_status ica_classes_sort(struct ica_class_sorting *self,
                                  struct ica_error *err) ICA_MUST_CHECK;

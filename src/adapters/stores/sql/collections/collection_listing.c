@@ -19,6 +19,7 @@ static bool read_collection(struct ica_statement *row, struct ica_collection *ou
     out->has_news = ica_column_int(row, 11) != 0;
     out->n_text_revisions = ica_column_int64(row, 13);
     out->has_videos = ica_column_int(row, 14) != 0;
+    out->chosen_grouping = ica_column_int64(row, 15);
     ica_row_copy_text(row, 12, out->owner, sizeof out->owner);
     return ica_column_is_null(row, 2) || ica_column_text(row, 2, out->folder, sizeof out->folder);
 }
@@ -26,7 +27,7 @@ static bool read_collection(struct ica_statement *row, struct ica_collection *ou
 #define SELECT_COLLECTIONS                                                                         \
     "SELECT id, name, folder, created, next_image, next_group, revision, images_revision,"         \
     "  groupings_revision, decisions_revision, n_images, has_news, owner, n_text_revisions,"       \
-    "  has_videos FROM collections"
+    "  has_videos, chosen_grouping FROM collections"
 
 enum ica_status ica_collection_list(const struct ica_database *database, const char *id,
                                     ica_visit_collection *visit, void *context,

@@ -375,6 +375,8 @@ static enum ica_status put_head(const struct ica_database *database, const char 
         "  next_image = CASE WHEN next_image < ?7 THEN ?7 ELSE next_image END,"
         "  next_group = CASE WHEN next_group < ?8 THEN ?8 ELSE next_group END,"
         "  has_videos = CASE WHEN ?11 THEN ?12 ELSE has_videos END,"
+        "  chosen_grouping = CASE WHEN ?13 > 0 THEN ?13 WHEN chosen_grouping = ?14 THEN 0"
+        "   ELSE chosen_grouping END,"
         "  has_news = (NOT ?4 AND (has_news OR ?9)),"
         "  n_text_revisions = CASE WHEN ?10 THEN n_text_revisions + 1"
         "   WHEN revision = ?3 THEN n_text_revisions ELSE 0 END"
@@ -382,9 +384,10 @@ static enum ica_status put_head(const struct ica_database *database, const char 
         {ICA_AS_TEXT(id), ICA_AS_TEXT(change->name), ICA_AS_INT(revision), ICA_AS_BOOL(images),
          ICA_AS_BOOL(groupings), ICA_AS_BOOL(decisions), ICA_AS_INT(change->next_image),
          ICA_AS_INT(change->next_group), ICA_AS_BOOL(has_images),
-         ICA_AS_BOOL(change->grouping_texts || change->keeps_groups),
+         ICA_AS_BOOL(change->grouping_texts || change->keeps_groups || change->chosen_grouping),
          ICA_AS_BOOL(change->has_videos != NULL),
-         ICA_AS_BOOL(change->has_videos && *change->has_videos)}};
+         ICA_AS_BOOL(change->has_videos && *change->has_videos),
+         ICA_AS_INT(change->chosen_grouping), ICA_AS_INT(change->removed_grouping)}};
     return ica_sql_execute(database, &sql, err);
 }
 

@@ -491,6 +491,9 @@ static const struct ica_upgrade upgrades[] = {
             "  AND images.id = new.id; END;"
             "UPDATE images SET facts_stamp = -1 WHERE " MAY_BE_STRETCHED},
 
+    {.version = 20,
+     .sql = "ALTER TABLE collections ADD COLUMN chosen_grouping INTEGER NOT NULL DEFAULT 0;"},
+
     /* This step stays last, as it reads groupings and decisions in the newest format. */
     {.version = 15, .run = ica_assignments_build},
 };
@@ -576,8 +579,8 @@ static enum ica_status adapt_to_format_8(const struct ica_database *database, st
 static enum ica_status adapt_to_format_9(const struct ica_database *database, struct ica_error *err)
 {
     static const char format_9_views[] =
-        "CREATE TEMP VIEW collections AS SELECT *, 0 AS n_text_revisions, 0 AS has_videos"
-        "  FROM main.collections;"
+        "CREATE TEMP VIEW collections AS SELECT *, 0 AS n_text_revisions, 0 AS has_videos,"
+        "  0 AS chosen_grouping FROM main.collections;"
         "CREATE TEMP VIEW embedding_passes (collection, model, is_shared, is_selective)"
         "  AS SELECT '', 0, 0, 0 WHERE 0;"
         "CREATE TEMP VIEW embedding_queue (collection, model, attempts)"
@@ -684,8 +687,9 @@ static enum ica_status adapt_to_format_15(const struct ica_database *database,
 
 static enum ica_status adapt(const struct ica_database *database, struct ica_error *err)
 {
-    static const char views[] = IMAGES_OF_FORMAT_15 ADD_ZERO("collections", "has_videos")
-        ADD_ZERO("embedding_passes", "is_selective");
+    static const char views[] =
+        IMAGES_OF_FORMAT_15 ADD_ZERO("collections", "has_videos, 0 AS chosen_grouping")
+            ADD_ZERO("embedding_passes", "is_selective");
     static const char format_18_views[] =
         "CREATE TEMP VIEW IF NOT EXISTS groupings AS SELECT *" NO_DRAFTS
         "CREATE TEMP VIEW IF NOT EXISTS decisions AS SELECT *" NO_GROUP_IDS;
@@ -703,7 +707,11 @@ static enum ica_status adapt(const struct ica_database *database, struct ica_err
     if (!status && !can_run(database, "SELECT group_ids FROM main.decisions LIMIT 0")) {
         status = ica_database_run(database, format_18_views, err);
     }
-    return status ? status : ica_database_run(database, format_19_views, err);
+    if (!status && !can_run(database, "SELECT inode FROM main.images LIMIT 0")) {
+        status = ica_database_run(database, format_19_views, err);
+    }
+    return status ? status
+                  : ica_database_run(database, ADD_ZERO("collections", "chosen_grouping"), err);
 }
 
 const struct ica_schema ica_collection_schema = {
@@ -713,7 +721,7 @@ const struct ica_schema ica_collection_schema = {
     .settings = settings,
     .upgrades = upgrades,
     .n_upgrades = ICA_ARRAY_LEN(upgrades),
-    .version = 19,
+    .version = 20,
     .adapt = adapt,
     .check_write = ica_job_lease_check,
 };

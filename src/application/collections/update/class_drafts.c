@@ -1,0 +1,197 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* The first classes of a user's own grouping: another grouping's groups, or the dataset's labels.
+ * The images that the user has confirmed before keep their classes. */
+#include "application/collections/update/grouping_steps.h"
+
+#include <string.h>
+#include <strings.h>
+
+#include "application/collections/derived/folder_labels.h"
+#include "application/runs/learnt_classes.h"
+#include "domain/themes/contents.h"
+
+/* The arrays have a row for each image of the snapshot. */
+struct drafting {
+    struct ica_class_sorting *sorting;
+    struct ica_scratch *memory;
+    struct ica_group_text *texts;
+    struct ica_assignment *places;
+    struct ica_draft *drafts;
+};
+
+static void put(const struct drafting *self, size_t image, int64_t class, size_t position)
+{
+    self->places[image].group = self->drafts[image].group = class;
+    self->places[image].position = class == ICA_NO_CLUSTER ? ICA_LAST_POSITION : (uint32_t)position;
+}
+
+/* Groups of the same name become one class. */
+static int64_t add_class(const struct drafting *self, const char *name)
+{
+    struct ica_grouping *out = &self->sorting->out;
+    int64_t id = *name ? ica_category_find(out, name) : ICA_NO_CLUSTER;
+    if (id == ICA_NO_CLUSTER && out->n_texts < ICA_MAX_LEARNT_CLASSES) {
+        id = self->sorting->next_group++;
+        self->texts[out->n_texts++] =
+            (struct ica_group_text){.group = id, .text = name, .score = 1};
+    }
+    return id;
+}
+
+static bool is_class(const struct ica_decided_group *group)
+{
+    return !group->is_hidden && !ica_theme_is_other(ica_snapshot_group_name(group));
+}
+
+/* False when out of memory. */
+static bool read_answers(const struct ica_snapshot *snapshot, size_t grouping,
+                         struct ica_draft out[])
+{
+    return ica_decisions_revise_drafts(snapshot->decisions, &snapshot->groupings->items[grouping],
+                                       snapshot->images->numbers, snapshot->images->n, out);
+}
+
+static void copy_groups(const struct drafting *self, size_t source)
+{
+    const struct ica_decided_groups *groups = &self->sorting->snapshot->groups[source];
+    self->memory->failed = !read_answers(self->sorting->snapshot, source, self->drafts);
+    for (size_t i = 0; i < groups->n; i++) {
+        self->drafts[i].group = ICA_NO_CLUSTER;
+    }
+    for (size_t g = 0; g < groups->n_groups; g++) {
+        const struct ica_decided_group *group = &groups->items[g];
+        int64_t id =
+            is_class(group) ? add_class(self, ica_snapshot_group_name(group)) : ICA_NO_CLUSTER;
+        for (size_t m = 0; m < group->n_members; m++) {
+            put(self, group->members[m], id, m);
+        }
+    }
+}
+
+static enum ica_status copy_labels(const struct drafting *self, struct ica_error *err)
+{
+    const struct ica_class_sorting *sorting = self->sorting;
+    struct ica_dataset dataset = {0};
+    struct ica_classes classes = {0};
+    int64_t first = sorting->next_group;
+    enum ica_status status = ica_corrected_labels_find(&dataset, sorting->collections,
+                                                       sorting->snapshot, sorting->monitor, err);
+    status = status ? status : ica_classes_find(&classes, &dataset, ICA_CLASSES_KEPT, err);
+    for (size_t c = 0; c < classes.n && !self->memory->failed; c++) {
+        size_t size = strlen(classes.names[c]) + 1;
+        char *name = ica_scratch_array(self->memory, size, 1);
+        if (name) {
+            (void)add_class(self, memcpy(name, classes.names[c], size));
+        }
+    }
+    for (size_t i = 0; i < dataset.n && !status; i++) {
+        int64_t c = ica_class_number(&classes, dataset.samples[i].label);
+        if (c >= 0 && first + c < sorting->next_group) {
+            put(self, i, first + c, i);
+            self->drafts[i].is_confirmed = dataset.samples[i].verdict != ICA_VERDICT_NONE;
+        }
+    }
+    ica_classes_clear(&classes);
+    ica_dataset_clear(&dataset);
+    return status;
+}
+
+/* A name that is typed again may differ in case, but folders "A" and "a" are two classes. */
+static int64_t find_namesake(const struct ica_grouping *grouping, const char *name)
+{
+    int64_t id = *name ? ica_category_find(grouping, name) : ICA_NO_CLUSTER;
+    for (size_t i = 0; i < grouping->n_texts && id == ICA_NO_CLUSTER && *name; i++) {
+        id = strcasecmp(grouping->texts[i].text, name) == 0 ? grouping->texts[i].group : id;
+    }
+    return id;
+}
+
+/* Names alone sort worse than classes that have learnt. So with `keeps_guesses`, a class that lives
+ * on also keeps its unconfirmed images, except those that a new name has drawn. */
+static void keep_answers(const struct drafting *self, size_t old, bool keeps_guesses)
+{
+    const struct ica_grouping *out = &self->sorting->out;
+    const struct ica_decided_groups *groups = &self->sorting->snapshot->groups[old];
+    struct ica_draft *answers = ica_scratch_array(self->memory, groups->n, sizeof *answers);
+    int64_t *heirs = ica_scratch_array(self->memory, groups->n_groups, sizeof *heirs);
+    bool *is_heir = ica_scratch_array(self->memory, ICA_MAX_LEARNT_CLASSES, sizeof *is_heir);
+    if (self->memory->failed || !read_answers(self->sorting->snapshot, old, answers)) {
+        self->memory->failed = true;
+        return;
+    }
+    for (size_t i = 0; i < groups->n; i++) {
+        if (answers[i].is_confirmed) {
+            self->drafts[i].is_confirmed = true;
+            put(self, i, ICA_NO_CLUSTER, 0);
+        }
+    }
+    for (size_t g = 0; g < groups->n_groups; g++) {
+        const struct ica_decided_group *group = &groups->items[g];
+        heirs[g] =
+            is_class(group) ? find_namesake(out, ica_snapshot_group_name(group)) : ICA_NO_CLUSTER;
+        for (size_t m = 0; m < group->n_members && is_class(group); m++) {
+            if (answers[group->members[m]].is_confirmed) {
+                heirs[g] = heirs[g] != ICA_NO_CLUSTER
+                               ? heirs[g]
+                               : add_class(self, ica_snapshot_group_name(group));
+                put(self, group->members[m], heirs[g], m);
+            }
+        }
+        if (heirs[g] != ICA_NO_CLUSTER) {
+            is_heir[heirs[g] - self->texts[0].group] = true;
+        }
+    }
+    for (size_t g = 0; g < groups->n_groups && keeps_guesses; g++) {
+        for (size_t m = 0; m < groups->items[g].n_members && heirs[g] != ICA_NO_CLUSTER; m++) {
+            const struct ica_draft *draft = &self->drafts[groups->items[g].members[m]];
+            if (!draft->is_confirmed &&
+                (draft->group == ICA_NO_CLUSTER || is_heir[draft->group - self->texts[0].group])) {
+                put(self, groups->items[g].members[m], heirs[g], m);
+            }
+        }
+    }
+}
+
+enum ica_status ica_classes_draft(struct ica_class_sorting *sorting, struct ica_scratch *memory,
+                                  struct ica_error *err)
+{
+    const struct ica_snapshot *snapshot = sorting->snapshot;
+    const struct ica_grouping *all = snapshot->groupings->items;
+    struct ica_grouping *out = &sorting->out;
+    int64_t draft = ica_grouping_draft(out->settings);
+    size_t old = ica_snapshot_find_grouping(snapshot, ica_grouping_classes_from(out->settings));
+    size_t source = draft > 0 ? ica_snapshot_find_grouping(snapshot, draft) : old;
+    if (old == SIZE_MAX ||
+        source == SIZE_MAX) { /* it was removed meanwhile, so users start without classes */
+        return ICA_OK;
+    }
+    size_t n = snapshot->images->n;
+    const struct drafting self = {
+        sorting, memory, ica_scratch_array(memory, ICA_MAX_LEARNT_CLASSES, sizeof *self.texts),
+        ica_scratch_array(memory, n, sizeof *self.places),
+        ica_scratch_array(memory, n, sizeof *self.drafts)};
+    if (memory->failed) {
+        return ica_error_nomem(err, "the classes");
+    }
+    out->texts = self.texts;
+    out->assignments = self.places;
+    out->drafts = self.drafts;
+    out->n_texts = 0;
+    out->n_assignments = out->n_drafts = n;
+    for (size_t i = 0; i < n; i++) {
+        self.places[i].image = self.drafts[i].image = snapshot->images->numbers[i];
+        put(&self, i, ICA_NO_CLUSTER, 0);
+    }
+    enum ica_status status = ICA_OK;
+    if (draft == ICA_DRAFT_OF_LABELS) {
+        status = copy_labels(&self, err);
+    } else {
+        copy_groups(&self, source);
+    }
+    if (!status && draft) {
+        keep_answers(&self, old,
+                     draft > 0 && ica_grouping_is_by_category(all[source].settings) &&
+                         ica_grouping_is_by_category(all[old].settings));
+    }
+    return status || !memory->failed ? status : ica_error_nomem(err, "the classes");
+}
