@@ -92,7 +92,7 @@ print(json.dumps([[name, z.read(name).decode()] for name in z.namelist()]))`;
     assert.equal(entries.length, 61);
     assert.deepEqual(entries.shift(), ["groups.csv", `\uFEFF${await exportCsv(collection).text()}`]);
     assert.deepEqual([...new Set(entries.map(([name]) => name.split("/")[0]))].slice(1), [
-      "01 Zürich_ 50 % _off_ _ _", "02 kind 2", "03 kind 3", "04 kind 4", "unclustered"]);
+      "Zürich_ 50 % _off_ _ _", "Kind 2", "Kind 3", "Kind 4", "Other photos"]);
     const seen = new Set();
     for (const [name, text] of entries) {
       const parts = name.split("/");
@@ -139,7 +139,7 @@ test("the archive of a list has one folder, in which no name repeats", async () 
       "import json, sys, zipfile; print(json.dumps(zipfile.ZipFile(sys.argv[1]).namelist()))", join(folder, "a.zip")));
   });
   assert.equal(new Set(names.map((name) => name.toLowerCase())).size, only.length);
-  assert.deepEqual([...new Set(names.map((name) => name.replace(/\/[^/]+$/, "")))], [".._Best of_ 1_2"]);
+  assert.deepEqual([...new Set(names.map((name) => name.replace(/\/[^/]+$/, "")))], ["_._Best of_ 1_2"]);
 });
 
 test("a file on disk is finished or not touched", async () => {

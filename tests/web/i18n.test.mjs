@@ -64,11 +64,11 @@ test("the words of index.html are the English ones", () => {
 
 test("texts are filled in and inflected", async () => {
   await i18n.setLanguage("en");
-  assert.equal(i18n.plural("choose.count", 1), "1 image");
-  assert.equal(i18n.plural("choose.count", 1234), "1,234 images");
+  assert.equal(i18n.plural("wall.photos", 1), "1 photo");
+  assert.equal(i18n.plural("wall.photos", 1234), "1,234 photos");
   assert.equal(i18n.t("no.such"), "no.such");
   await i18n.setLanguage("pt");
-  assert.equal(i18n.plural("choose.count", 2), "2 imagens");
+  assert.equal(i18n.plural("wall.photos", 2), "2 fotos");
   assert.equal(i18n.formatSize(1_500_000), "1,5\u00a0MB");
   await i18n.setLanguage("xx");
   assert.equal(i18n.language, "en");

@@ -102,7 +102,7 @@ test("it shows what the server has", async () => {
 test("a single photo is listed and exported with its theme, also after a rename", async () => {
   const { collection } = await open({ theme: "Pets" });
   await collection.complete();
-  assert.deepEqual(collection.themes.map(({ name, alone }) => [name, alone]), [["Pets", ["6"]]]);
+  assert.equal(collection.themeOfSingle("6"), "Pets");
   await collection.renameTheme("Pets", "Ours");
   await collection.complete();
   assert.deepEqual(collection.toDocument().themes, [{ description: "Ours", clusters: [0, 1, 2] }]);

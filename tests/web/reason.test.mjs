@@ -60,15 +60,15 @@ test("a finer level that parts nothing but what is alone changes nothing", () =>
 });
 
 const WORDS = {
-  en: ["Coarser than suggested: 1 group instead of 6 groups and 1 ungrouped image.",
-    "Finer than suggested: 40 ungrouped images instead of 6 groups and 1 ungrouped image.",
-    "Edited by you. Originally 6 groups and 1 ungrouped image."],
-  pt: ["Menos dividido que o sugerido: 1 grupo em vez de 6 grupos e 1 imagem sem grupo.",
-    "Mais dividido que o sugerido: 40 imagens sem grupo em vez de 6 grupos e 1 imagem sem grupo.",
-    "Editado por você. Originalmente, 6 grupos e 1 imagem sem grupo."],
-  es: ["Menos dividido que lo sugerido: 1 grupo en vez de 6 grupos y 1 imagen sin grupo.",
-    "Más dividido que lo sugerido: 40 imágenes sin grupo en vez de 6 grupos y 1 imagen sin grupo.",
-    "Editado por ti. Originalmente, 6 grupos y 1 imagen sin grupo."],
+  en: ["Coarser than suggested: 1 group instead of 6 groups and 1 ungrouped photo.",
+    "Finer than suggested: 40 ungrouped photos instead of 6 groups and 1 ungrouped photo.",
+    "Edited by you. Originally 6 groups and 1 ungrouped photo."],
+  pt: ["Menos dividido que o sugerido: 1 grupo em vez de 6 grupos e 1 foto sem grupo.",
+    "Mais dividido que o sugerido: 40 fotos sem grupo em vez de 6 grupos e 1 foto sem grupo.",
+    "Editado por você. Originalmente, 6 grupos e 1 foto sem grupo."],
+  es: ["Menos dividido que lo sugerido: 1 grupo en vez de 6 grupos y 1 foto sin grupo.",
+    "Más dividido que lo sugerido: 40 fotos sin grupo en vez de 6 grupos y 1 foto sin grupo.",
+    "Editado por ti. Originalmente, 6 grupos y 1 foto sin grupo."],
 };
 
 for (const [lang, [coarser, finer, edited]] of Object.entries(WORDS)) {

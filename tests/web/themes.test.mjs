@@ -28,15 +28,14 @@ test("the largest theme comes first, and other photos last in any language", () 
   assert.deepEqual(listThemes(groups, ({ theme }) => theme).map(({ name }) => name), ["Cães", "Outras fotos"]);
 });
 
-test("a single photo is in its theme if that has groups, but one that the user ungroups is not", () => {
+test("a single photo has a theme, but one that the user ungroups has none", () => {
   const answer = themedAnswer();
   const [dog, boat] = ["Dogs", "Boats"].map((theme, i) => Object.assign(answer.clusters[THEMES.length + i], { theme }).image_ids[0]);
   const collection = new Collection(answer);
   const [ungrouped] = groupsOf(collection, "Dogs")[0].ids;
   collection.move([ungrouped], "unclustered");
   collection.renameTheme("Dogs", "Pets");
-  assert.deepEqual(Object.fromEntries(collection.themes.map(({ name, alone }) => [name, alone.toSorted()])),
-    { Pets: [dog], Food: [], Sports: [], "Other photos": [boat, ungrouped].sort() });
+  assert.deepEqual([dog, boat, ungrouped].map((id) => collection.themeOfSingle(id)), ["Pets", "Boats", null]);
 });
 
 test("a result without themes gets none by editing", () => {

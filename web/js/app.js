@@ -1,28 +1,31 @@
 // The page: choose images, let the server work, show the groups.
 
 import { ApiError, clusterWithPreview, info, session } from "./api/client.js";
-import { criterionOf, learnAspects, withCriterion } from "./collection/criterion.js";
+import { criterionOf, isOwn, learnAspects, withCriterion } from "./collection/criterion.js";
 import { LastResult, photosOf } from "./collection/last-result.js";
-import { startLanguage, t } from "./i18n.js";
+import { formatDuration, startLanguage, t } from "./i18n.js";
 import { filesOfInput } from "./images/files.js";
 import { ImageStore } from "./images/image-store.js";
 import { describePhotos } from "./images/metadata.js";
 import { offerSharing, takeShared } from "./images/shared.js";
-import { GROUPING, keep as remember, kept as remembered, LAST_COLLECTION } from "./insight/kept.js";
-import { button } from "./ui/element.js";
+import { keep as remember, kept as remembered, LAST_COLLECTION } from "./insight/kept.js";
+import { button, element } from "./ui/element.js";
 import { keepNote } from "./ui/keep-note.js";
 import { say } from "./ui/live.js";
 import { keptPlace } from "./ui/route.js";
+import { openSettings, setting, settingsSection } from "./ui/settings.js";
 import "./ui/image-chooser.js";
 import "./ui/language-menu.js";
 import "./ui/notice-list.js";
 import "./ui/work-progress.js";
 
 const TITLE = document.title;
+const STARTS_AT_ONCE = "starts-at-once";
 const part = (selector) => document.querySelector(selector);
 const notices = part("ic-notices");
 const chooser = part("ic-chooser");
 const progress = part("ic-progress");
+const startsAtOnce = part(".starts-at-once");
 const last = new LastResult();
 let results = null; // <ic-results>, once there was a result
 
@@ -33,7 +36,7 @@ let kept = null; // <ic-collection>, once one was opened
 let list = null; // <ic-collections>, once the server was asked
 let canKeep = false; // whether the server keeps collections for this page
 let canLink = false; // whether this page may make collections of the server's folders
-let switchOptions; // set while the work was started by the menu "Group by"
+let switchOptions; // set while the work was started from a result
 let abort = null; // set while there is work
 let server = null; // what GET /v1/info says
 
@@ -67,9 +70,26 @@ function show(view) {
   }
   document.body.dataset.view = view;
   if (view === "choose") {
+    part(".choices").before(notices);
     chooser.update();
     showCollections();
   }
+}
+
+// ---- Settings ----
+
+async function showSettings() {
+  const [{ siglipOffer }, { reasonOf }] = await Promise.all([import("./ui/siglip-offer.js"), import("./reason.js")]);
+  const offer = siglipOffer();
+  openSettings(() => {
+    const { text, lang } = document.body.dataset.view === "results" ? reasonOf(shown.collection) : {};
+    return [settingsSection(t("settings.result"), text === undefined ? [] : [
+      element("p", { className: "reason" }, element("span", { lang }, text), ` (${formatDuration(shown.how.seconds)})`),
+      setting(t("settings.again"), () => {
+        images = chooser.store = shown.images;
+        work(chooser.settings.options);
+      })]), offer];
+  });
 }
 
 // ---- The server ----
@@ -203,7 +223,7 @@ function noteOnKeeping() {
     keep: canKeep ? keepResult : null, forget: last.holds(collection) ? forgetResult : null });
 }
 
-const notes = () => [noteOnKeeping(), shown.names.progress];
+const notes = () => [notices, noteOnKeeping(), shown.names.progress];
 
 /** Save the result, and open a view of it. Resolves to the collection, unless the user cancels. */
 async function keepResult(view) {
@@ -219,7 +239,6 @@ async function keepResult(view) {
       last.forget();
     }
     clearChoice();
-    remember(GROUPING, id, 0); // Dated photos must not switch to their events now.
     await openCollection(id, view);
     say(t("kept.done"));
   }
@@ -295,20 +314,22 @@ async function backToResult() {
   }
 }
 
-/** Photos that the browser had no room for may have been chosen again. */
-async function resumeIfChosen() {
+/** Group what was chosen, unless it is the last result's photos, which the browser had no room for. */
+async function takeChosen() {
   const found = shown ? null : await last.find();
   if (found && !found.photos && await restore(found)) {
     if (images.size === found.files.length) { // others may be meant for a new result
       images.clear();
     }
     await backToResult();
+  } else if (startsAtOnce.checked && (server || await askServer()) && !chooser.hidden && !chooser.isBlocked) {
+    await work();
   }
 }
 
 async function forgetResult() {
   await last.forget();
-  results?.querySelector("h2")?.focus();
+  results?.focusTitle();
   say(t("last.forgotten"));
 }
 
@@ -327,6 +348,7 @@ async function work(otherOptions, throwsRefusal = false, effort = "") {
   switchOptions = otherOptions;
   abort = new AbortController();
   const { signal } = abort;
+  ["last", "doubtful"].forEach((key) => notices.remove(key)); // The others are shown with the result.
   show("working");
   scrollTo(0, 0);
   progress.start(images, originals ? 0 : images.unprepared.length, usesSiglip);
@@ -352,6 +374,7 @@ async function work(otherOptions, throwsRefusal = false, effort = "") {
     names = new ResultNames(collection, images, options);
     if (otherOptions) {
       others.set(criterionOf(shown.options), shown);
+      others.delete(criterionOf(options));
     } else {
       others.clear();
     }
@@ -413,10 +436,20 @@ function drawResults() {
   progress.after(results);
   results.hidden = false;
   results.addEventListener("restart", restart); // once, however often this is said
-  const hasDates = collection.byEvent || collection.answer.images.some(({ taken_at: date }) => date);
-  const groupings = { shown: () => options, canAdd: true, hasDates, choose: showBy,
-    existing: () => [...others.values(), { options }].map((one) => one.options) };
-  results.show(collection, sent, { ...how, groupings, offers: () => shown.names.offers(), save: canKeep ? keepResult : null });
+  results.addEventListener("settings", showSettings);
+  const existing = [...others.values(), shown].map((one) => one.options);
+  const starts = { found: canKeep && !isOwn(options) ? options : undefined, keepsConfirmed: canKeep, start: startMine };
+  const groupings = () => ({ shown: options, existing, mine: existing.filter(isOwn).at(-1), canAdd: true, choose: showBy, starts });
+  results.show(collection, sent, { ...how, groupings, save: canKeep ? keepResult : null });
+}
+
+/** Only a collection learns from corrections, and keeps them in other groups. Names alone need none. */
+async function startMine(how) {
+  if (shown && how.from === "names" && !(canKeep && shown.collection.rearranged)) {
+    await showBy({ into: how.names });
+  } else {
+    await (kept?.collection ?? await keepResult(""))?.startMine(how);
+  }
 }
 
 /** Group by something else. The first time, the images are sent again. */
@@ -448,15 +481,18 @@ function finish(collection, how, options, names) {
   show("results");
   drawResults();
   scrollTo(0, 0);
-  results.querySelector("h2")?.focus();
+  results.focusTitle();
 }
 
 function showResults() {
   show("results");
-  if (!results.isConnected) {
+  if (results.isConnected) {
+    results.querySelector(".keep").before(notices);
+  } else {
     drawResults();
   }
-  results.querySelector("h2")?.focus();
+  notices.remove("last");
+  results.focusTitle();
 }
 
 /** An entry of the history that was typed in, or opened in a new tab, has only its address to go by. */
@@ -518,7 +554,7 @@ last.addEventListener("change", () => shown && results.querySelector(".keep")?.r
 chooser.notices = notices;
 chooser.store = images;
 chooser.addEventListener("start", () => work());
-chooser.addEventListener("chosen", resumeIfChosen);
+chooser.addEventListener("chosen", takeChosen);
 progress.addEventListener("cancel", () => abort?.abort());
 progress.addEventListener("quicker", ({ detail }) => abort?.abort({ effort: detail }));
 progress.addEventListener("again", () => work(switchOptions));
@@ -532,6 +568,10 @@ addEventListener("beforeunload", (event) => {
 });
 document.addEventListener("languagechange", showServer);
 document.addEventListener("siglip", askServer);
+startsAtOnce.checked = remembered(STARTS_AT_ONCE, "", true);
+startsAtOnce.addEventListener("change", () => remember(STARTS_AT_ONCE, "", startsAtOnce.checked));
+part(".top .open-settings").addEventListener("click", showSettings);
+part(".keys-button").addEventListener("click", async () => (await import("./ui/shortcuts.js")).showShortcuts());
 part(".models").addEventListener("click", chooseModel);
 part(".add-folder button").addEventListener("click", addFolder);
 part(".new-collection").addEventListener("change", uploadFolder);

@@ -7,10 +7,9 @@ import { language, plural, t } from "./i18n.js";
  * "9 groups and 3 ungrouped images"
  * @param {number} groups
  * @param {number} alone
- * @param {boolean} byEvent
  */
-function tally(groups, alone, byEvent) {
-  const parts = [groups && plural(byEvent ? "byEvent.count" : "wall.groupCount", groups),
+function tally(groups, alone) {
+  const parts = [groups && plural("wall.groupCount", groups),
     alone && plural("wall.aloneCount", alone)];
   return new Intl.ListFormat(language).format(parts.filter((part) => typeof part === "string"));
 }
@@ -24,13 +23,13 @@ const unbroken = (reason) => reason.replace(/(\d) %/g, "$1\u00a0%");
  * @returns {{text: string, lang: string}}
  */
 export function reasonOf(collection) {
-  const { clusters, unclustered, suggested, levelIndex, chosenLevelIndex, byEvent } = collection;
-  const now = tally(clusters.length, unclustered.length, byEvent);
+  const { clusters, unclustered, suggested, levelIndex, chosenLevelIndex } = collection;
+  const now = tally(clusters.length, unclustered.length);
   if (!suggested) { // A saved collection's sentence follows the slider, but not edits.
     return collection.rearranged ? { text: t("kept.rearranged", { now }), lang: language }
       : { text: unbroken(collection.reason), lang: collection.language };
   }
-  const before = tally(suggested.groups.length, suggested.unclustered.length, byEvent);
+  const before = tally(suggested.groups.length, suggested.unclustered.length);
   if (!collection.rearranged && now === before) { // Equal counts in one hierarchy mean equal groups.
     return { text: unbroken(collection.reason), lang: collection.language };
   }

@@ -39,6 +39,8 @@ export class Client {
     this.moveDialog = page.locator("dialog.sheet.move");
     this.searchField = page.getByRole("combobox", { name: t("find.words") });
     this.selectionBar = page.locator("ic-selection-bar");
+    this.settings = page.locator("dialog.settings");
+    this.exportDialog = page.locator("dialog.export");
     this.dock = page.locator(".dock-bar:visible");
   }
 
@@ -49,7 +51,13 @@ export class Client {
 
   // ---- choosing ----
 
+  /** Chosen photos then wait for the start button, so that a test can look at them first. */
+  async startByHand() {
+    await this.settings.locator(".starts-at-once").evaluate((box) => box.checked && box.click());
+  }
+
   async choose(paths) {
+    await this.startByHand();
     const before = await this.chosenCount();
     await this.fileInput.setInputFiles(paths);
     await this.waitForChosen(before + paths.length);
@@ -78,12 +86,22 @@ export class Client {
     }, root);
   }
 
-  /** Open the options. A notice that comes just then moves them away from a click: it is lost. */
-  async openOptions() {
-    const options = this.page.locator("ic-chooser details.options");
-    while (await options.getAttribute("open") === null) {
-      await options.locator("summary").click();
-    }
+  async openSettings() {
+    await this.button("settings.title").click();
+    await this.settings.waitFor();
+  }
+
+  /** Open Settings, act in it, and close it. @param {(dialog: import("playwright-core").Locator) => Promise<unknown>} act */
+  async inSettings(act) {
+    await this.openSettings();
+    await act(this.settings);
+    await this.settings.getByRole("button", { name: t("edit.close"), exact: true }).click();
+  }
+
+  /** Use an entry of Settings that closes it. */
+  async useSetting(key) {
+    await this.openSettings();
+    await this.settings.getByRole("button", { name: t(key), exact: true }).click();
   }
 
   get startButton() {
@@ -121,24 +139,14 @@ export class Client {
     this.answer = JSON.parse(/^event: result\ndata: (.*)$/m.exec(events)[1]);
   }
 
-  /** Open the panel with the slider, unless it is open. */
-  async adjust() {
-    if (await this.tool("wall.adjust").getAttribute("aria-expanded") === "false") {
-      await this.tool("wall.adjust").click();
-    }
+  /** @param {"photos"|"groups"|"albums"|"review"} tab */
+  async openTab(tab) {
+    await this.page.locator(".kept-views").getByText(t(`tabs.${tab}`), { exact: true }).click();
   }
 
-  /** Open a view of the collection by the key of its name. */
-  async openView(key) {
-    const tabs = this.page.locator(".kept-views");
-    if (key === "find.title") {
-      await this.searchField.press("Enter");
-    } else if (/^(review|labels|outliers|compare|map)\./.test(key) || (key === "cleanUp.title" && this.page.viewportSize().width < 600)) {
-      await tabs.locator("[aria-haspopup]").click();
-      await tabs.getByRole("menuitem", { name: t(key) }).click();
-    } else {
-      await tabs.getByText(t(key), { exact: true }).click();
-    }
+  /** @param {"cards"|"rows"|"map"} layout */
+  async setLayout(layout) {
+    await this.page.locator(".layouts").getByRole("button", { name: t(`wall.layouts.${layout}`) }).click();
   }
 
   /** Type a path into the open folder browser, and choose it. */
@@ -149,14 +157,20 @@ export class Client {
     await this.button("folders.choose", { name: basename(path) }).click();
   }
 
-  /** Pick an entry of the menu "Group by". */
+  /** Press a button of the switch above the groups, or else an entry of its menu. */
   async pickGrouping(name) {
-    await this.page.locator(".group-by > button").click();
-    await this.page.locator("#group-by-menu").getByText(name, { exact: true }).click();
+    const [opener, button] = ["[aria-haspopup]", `[aria-pressed]:text-is("${name}")`].map((one) => this.page.locator(`.group-by ${one}`));
+    await opener.waitFor({ state: "attached" });
+    if (await button.count() > 0) {
+      await button.click();
+    } else {
+      await opener.click();
+      await this.page.locator("#group-by-menu").getByText(name, { exact: true }).click();
+    }
   }
 
   async waitForGrouping(name) {
-    await this.page.locator(".group-by > button").getByText(name, { exact: true }).waitFor();
+    await this.page.locator(".group-by :is([aria-pressed=true], [aria-current])").getByText(name, { exact: true }).waitFor();
     await this.cards.first().waitFor();
   }
 
@@ -243,7 +257,6 @@ export class Client {
 
   /** Move the slider to a stop. */
   async setLevel(index) {
-    await this.adjust();
     await this.slider.fill(String(index));
     await this.nextFrame();
   }
@@ -281,7 +294,7 @@ export class Client {
   async select(key) {
     const card = this.card(key);
     await card.hover();
-    await card.locator(".tick").click();
+    await card.locator(":scope > .tick").click();
   }
 
   async rename(key, name) {
@@ -333,8 +346,12 @@ export class Client {
     return this.results.locator(".toolbar").getByRole("button", { name: t(key), exact: true });
   }
 
+  /** A phone's button has no room for words: it first offers the step in the bar below. */
   async undo() {
-    await this.tool("edit.undo").click();
+    const button = this.results.locator(".toolbar .undo");
+    await button.waitFor();
+    const isSaid = await button.locator("span").isVisible() || await this.page.locator("[data-does=undo]").isVisible();
+    await button.click({ clickCount: isSaid ? 1 : 2 });
     await this.nextFrame();
   }
 
@@ -344,28 +361,36 @@ export class Client {
   }
 
   async restart() {
-    await this.tool("wall.newProcess").click();
+    await this.button("wall.newProcess").click();
     await this.page.locator("ic-chooser").waitFor();
   }
 
   // ---- export ----
 
-  /** Tables and data have no preview, and are made at once. */
+  /** Open the export of everything, and choose a kind of file. */
   async previewExport(kind) {
-    await this.tool("edit.export").click();
-    await this.page.getByRole("menuitem", { name: t(`edit.${kind}`) }).click();
+    await this.button("export.download").or(this.tool("edit.export")).click();
+    await this.pickKind(kind);
+  }
+
+  /** Choose a kind of file in the open export dialog. */
+  async pickKind(kind) {
+    const radio = this.exportDialog.locator(`[name=kind][value=${kind}]`);
+    await radio.waitFor({ state: "attached" });
+    if (await radio.isHidden()) {
+      await this.exportDialog.getByText(t("export.more"), { exact: true }).click();
+    }
+    await radio.check();
   }
 
   async chooseExport(kind) {
     await this.previewExport(kind);
-    if (kind === "zip" || kind === "gallery") {
-      await this.confirmExport();
-    }
+    await this.confirmExport();
   }
 
   /** Accept the preview of an export. */
   async confirmExport() {
-    await this.page.locator("dialog.export").getByRole("button", { name: t("edit.export") }).click();
+    await this.exportDialog.locator("[type=submit]").click();
   }
 
   /** Export, and take the download; its path. */

@@ -20,7 +20,7 @@ import { ApiError, info, problem } from "./client.js";
  * @typedef {{id: number, name: string|null, settings: Record<string, string>, reason: string|null,
  *   due: boolean, groups: number}} Grouping
  * @typedef {{model: string, done: number, total: number, failed: number}} BackgroundPass
- * @typedef {Summary & {groupings: Grouping[], background: BackgroundPass|null, people: boolean,
+ * @typedef {Summary & {groupings: Grouping[], chosen_grouping: number|null, background: BackgroundPass|null, people: boolean,
  *   videos: {enabled: boolean, available: boolean, skipped: number}, revision: Revision}} Collection
  * @typedef {{id: number, name: string|null, named_by_user: boolean, description: string|null,
  *   images: number, flagged: number, cover: number, hidden: boolean, pinned: boolean, score: number|null,
@@ -157,6 +157,10 @@ export const renameCollection = (id, revision, name) =>
 export const relocateCollection = (id, revision, folder) =>
   ask(pathOf(id), { method: "PATCH", revision, body: { folder } });
 
+/** @type {(id: string, grouping: number) => Promise<Collection>} */
+export const chooseGrouping = (id, grouping) =>
+  ask(pathOf(id), { method: "PATCH", revision: ANY_REVISION, body: { chosen_grouping: grouping } });
+
 /** Queues an update that adds the folder's videos. @type {(id: string) => Promise<Collection>} */
 export const includeVideos = (id) => ask(pathOf(id), { method: "PATCH", revision: ANY_REVISION, body: { videos: true } });
 
@@ -217,13 +221,6 @@ export async function allGroups(id, { members = ALL_MEMBERS, grouping, ...how } 
   return { groups: all, ungrouped: first.ungrouped, hidden: first.hidden_images ?? [], revision };
 }
 
-/**
- * One group with all its members.
- * @type {(id: string, number: number, which?: {grouping?: number}, how?: How) => Promise<Group>}
- */
-export const group = (id, number, which, how) =>
-  ask(withQuery(pathOf(id, "groups", number), which), how);
-
 /** @type {(id: string, number: number, grouping: number) => Promise<{suggestions: string[]}>} */
 export const suggestions = (id, number, grouping) => ask(withQuery(pathOf(id, "groups", number, "suggestions"), { grouping }));
 
@@ -266,7 +263,8 @@ export const redo = (id, revision) => ask(pathOf(id, "redo"), { method: "POST", 
 // ---- Classes ----
 
 /**
- * @typedef {{image: number, likely: {group: number, chance: number}[]}} ClassQuestion
+ * @typedef {{image: number, likely: {group: number, chance?: number}[], now?: number|null}} ClassQuestion
+ *   The page adds `now`, the present group of a likely error.
  * @typedef {{images: number, confirmed: number, errors_left: number|null, unsorted: number, questions: ClassQuestion[],
  *   classes: {id: number, name: string, size: number, confirmed: number, examples: number[]}[], pairs: number[][]}} ClassReview
  */
@@ -352,14 +350,11 @@ export async function imagesByNumber(id, numbers, filters, how) {
 
 /**
  * The images by day, newest first.
- * @type {(id: string, which?: {grouping?: number, language?: string, by?: string, members?: number}, how?: How) =>
+ * @type {(id: string, which?: {grouping?: number, language?: string, by?: string, members?: number, hidden?: boolean}, how?: How) =>
  *   Promise<{total: number, periods: TimelinePeriod[]}>}
  */
 export const timeline = (id, which, how) =>
   ask(withQuery(pathOf(id, "timeline"), { members: ALL_MEMBERS, ...which }), how);
-
-/** @type {(id: string, number: number, how?: How) => Promise<Image>} */
-export const image = (id, number, how) => ask(pathOf(id, "images", number), how);
 
 /** URL of a JPEG of up to 320 pixels a side. @type {(id: string, number: number) => string} */
 export const previewUrl = (id, number) => pathOf(id, "images", number, "preview");
@@ -569,7 +564,7 @@ export const movePhotos = (id, revision, body) => ask(pathOf(id, "clean-up", "mo
 export const labels = (id, which, how) => ask(withQuery(pathOf(id, "labels"), which), how);
 
 /**
- * @typedef {{format?: string, rows?: string, drop_leaks?: boolean, drop_duplicates?: boolean}} DatasetQuery
+ * @typedef {{grouping?: number, format?: string, rows?: string, drop_leaks?: boolean, drop_duplicates?: boolean}} DatasetQuery
  * @typedef {{image: number, path: string, duplicate_set: number|null, target: string|null}} Sample
  */
 

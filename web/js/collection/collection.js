@@ -5,6 +5,7 @@ import { readAnswer } from "./answer.js";
 import { Cutter } from "./cuts.js";
 import { editedDocument } from "./document.js";
 import { cutState, finestLevel, merged, moved, placeOf, relevelled, withName, withThemeEdit } from "./edits.js";
+import { cleanName } from "./group.js";
 import { History } from "./history.js";
 import { Texts } from "./texts.js";
 import { listThemes, renameAction, themeOfMost } from "./themes.js";
@@ -145,11 +146,18 @@ export class Collection extends EventTarget {
   get themes() {
     const state = this.#state;
     if (!this.#themes.has(state)) {
-      const singles = new Set(this.#first.unclustered); // What the user moves to "Other photos" must arrive there.
-      this.#themes.set(state, listThemes(state.groups, (group) => this.themeOf(group),
-        state.unclustered, (id) => (singles.has(id) ? this.themeOf({ ids: [id] }) : null)));
+      this.#themes.set(state, listThemes(state.groups, (group) => this.themeOf(group)));
     }
     return this.#themes.get(state);
+  }
+
+  get hasThemes() {
+    return this.themes.length > 0;
+  }
+
+  /** @returns {string|null} the theme of an image that the server left without a group */
+  themeOfSingle(id) {
+    return placeOf(this.#first, id) === null ? this.themeOf({ ids: [id] }) : null;
   }
 
   /** @returns {string|null} the theme that most images of a group have, at any level and after any edit */
@@ -171,13 +179,14 @@ export class Collection extends EventTarget {
     return this.#state.unclustered;
   }
 
-  /** @returns {string[]} ids of the least typical members of groups, the strangest first */
+  /** @returns {string[]} ids of the least typical members of groups, the strangest first; none that the user put there */
   get outliers() {
     const state = this.#state;
     if (!this.#outliers.has(state)) {
+      const moved = new Set(state.corrections.flatMap(({ ids, isMerge }) => (isMerge ? [] : ids)));
       this.#outliers.set(state, this.answer.images
         .filter(({ outlier_score: score }) => score >= OUTLIER_SCORE)
-        .filter(({ id }) => placeOf(state, id) !== null)
+        .filter(({ id }) => placeOf(state, id) !== null && !moved.has(id))
         .sort((a, b) => b.outlier_score - a.outlier_score)
         .slice(0, MAX_OUTLIERS)
         .map(({ id }) => id));
@@ -220,7 +229,7 @@ export class Collection extends EventTarget {
 
   /** @returns {string} when an event began, or the newest photo of another group was taken; "" if none says */
   dateOf({ ids }) {
-    return this.byEvent ? startOf(ids.map((id) => this.#recordOf(id)))
+    return this.byEvent ? startOf(ids.map((id) => this.recordOf(id)))
       : this.datesOf(ids).reduce((last, date) => (date > last ? date : last));
   }
 
@@ -302,19 +311,19 @@ export class Collection extends EventTarget {
    * Put images into a group, into a new one, or on their own.
    * @param {Iterable<string>} ids
    * @param {string} target a key, "new" or "unclustered"
+   * @param {string} [name] of a new group
    * @returns {string|null} where they are now, a key or "unclustered"; null if nothing moved
    */
-  move(ids, target) {
+  move(ids, target, name = "") {
     const known = new Set([...ids].filter((id) => this.#answer.rows.has(id)));
-    const step = moved(this.#state, known, target, `u${this.#made}`);
+    const step = moved(this.#state, known, target, { key: `u${this.#made}`, name: cleanName(name) });
     this.#made += step && target === "new" ? 1 : 0;
-    return this.#take(["move", [...known], target], step)?.key ?? null;
+    return this.#take(["move", [...known], target, name], step)?.key ?? null;
   }
 
   makeGroup(ids, name) {
-    const key = this.move(ids, "new");
-    if (key !== null) {
-      this.rename(key, name);
+    if (this.move(ids, "new", name) === null) { // They are a group already.
+      this.rename(this.clusterOf(ids[0]), name);
     }
   }
 
@@ -361,17 +370,18 @@ export class Collection extends EventTarget {
 
   /** The first and the last photo of an event, which its title depends on; none for other groups. */
   endsOf(ids) {
-    const dates = this.answer.strategy === "events" ? ids.map((id) => this.#recordOf(id).taken_at) : [];
+    const dates = this.answer.strategy === "events" ? ids.map((id) => this.recordOf(id).taken_at) : [];
     const sorted = dates.filter(Boolean).sort();
     return sorted.length > 0 ? [sorted[0], sorted.at(-1)].map((date) => ids[dates.indexOf(date)]) : [];
   }
 
   /** @returns {string[]} when each image was taken; "" where it does not say */
   datesOf(ids) {
-    return ids.map((id) => knownDate(this.#recordOf(id)));
+    return ids.map((id) => knownDate(this.recordOf(id)));
   }
 
-  #recordOf(id) {
+  /** @returns {object} the image as the server's document has it */
+  recordOf(id) {
     return this.answer.images[this.#answer.rows.get(id)];
   }
 

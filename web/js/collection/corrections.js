@@ -11,6 +11,7 @@ import { withMore, without } from "./group.js";
  * @property {string[]} ids the moved images
  * @property {Group|null} group their group after the move; null if ungrouped
  * @property {boolean} isApart whether they formed a new group
+ * @property {boolean} [isMerge] the user has not judged each of them
  */
 
 /** Remove images from a cut. @type {(cut: Cut, leaving: Set<string>) => Cut} */

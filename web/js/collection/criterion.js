@@ -2,7 +2,7 @@
 // What photos are grouped by: their subject, their event, an aspect such as colour, or the user's own
 // categories or classes. It is part of a grouping's settings. Pure.
 
-import { t } from "../i18n.js";
+import { language, t } from "../i18n.js";
 
 /** @typedef {Record<string, string>} Settings */
 
@@ -16,9 +16,12 @@ const itemsOf = (list = "") => list.split(list.includes("\n") ? "\n" : ",").map(
 /** Whether the groups are categories with fixed names. @param {Settings} settings */
 export const isByCategory = ({ by, into, classes_from: source }) => Boolean(into || source) || (by || "subject") !== "subject";
 
+/** Whether the groups are the user's own, which the page calls "Mine". @param {Settings} settings */
+export const isOwn = ({ into, classes_from: source }) => Boolean(into || source);
+
 /** Equal for settings with the same criterion. @param {Settings} settings */
-export const criterionOf = ({ strategy, by, into, classes_from: source }) =>
-  JSON.stringify([strategy === "events", itemsOf(by || "subject"), itemsOf(into), source]);
+export const criterionOf = ({ strategy, by, into, classes_from: source, draft }) =>
+  JSON.stringify([strategy === "events", itemsOf(by || "subject"), itemsOf(into), source, draft]);
 
 /**
  * The settings for grouping the same photos by something else.
@@ -27,14 +30,11 @@ export const criterionOf = ({ strategy, by, into, classes_from: source }) =>
 export const withCriterion = (settings, wanted) =>
   ({ ...(!wanted.classes_from && { strategy: "auto" }), ...pick(settings, ["language", "describer", "effort", "vocabulary"]), ...wanted });
 
-/** "Colour", "Subject › Colour" or "hats, shoes". @param {Settings} settings */
-export function criterionName({ strategy, by, into, classes_from: source }) {
-  if (source) {
-    return t("review.classes") + (source === "1" ? "" : ` (${source})`);
-  }
-  const aspects = itemsOf(by || "subject").filter((aspect) => !into || aspect !== "subject");
-  return strategy === "events" ? t("groupBy.event")
-    : [itemsOf(into).join(", "), ...aspects.map((aspect) => t(`groupBy.aspect.${aspect}`))].filter(Boolean).join(" › ");
+/** "Colour", "Subject and colour" or "My groups". @param {Settings} settings */
+export function criterionName(settings) {
+  const [first, ...others] = itemsOf(settings.by || "subject").map((aspect) => t(`groupBy.aspect.${aspect}`));
+  return isOwn(settings) ? t("mine.title") : settings.strategy === "events" ? t("byEvent.title")
+    : new Intl.ListFormat(language).format([first, ...others.map((name) => name.toLowerCase())]);
 }
 
 /** @type {string[]} values of `by`, once the server has answered */

@@ -106,9 +106,10 @@ const isWholeGroup = (state, ids) => state.groups.some((group) =>
 /**
  * Images to another place.
  * @param {Set<string>} ids
- * @param {string} target key of a group, "unclustered", or "new" for a group under `newKey`
+ * @param {string} target key of a group, "unclustered", or "new"
+ * @param {{key: string, name: string}} made what a new group is called
  */
-export function moved(state, ids, target, newKey) {
+export function moved(state, ids, target, made) {
   const here = target === "unclustered" ? null : target;
   const moving = new Set([...ids].filter((id) => placeOf(state, id) !== here));
   if (moving.size === 0 || (target === "new" && isWholeGroup(state, moving))) {
@@ -116,11 +117,11 @@ export function moved(state, ids, target, newKey) {
   }
   const list = [...moving];
   let { groups, unclustered } = takenOut(state, moving);
-  const key = target === "new" ? newKey : target;
+  const key = target === "new" ? made.key : target;
   if (target === "unclustered") {
     unclustered = [...unclustered, ...list];
   } else if (target === "new") {
-    groups = [...groups, makeGroup({ key, ids: list, basis: [], edited: true, flagged: state.groups[0]?.flagged })];
+    groups = [...groups, makeGroup({ ...made, ids: list, basis: [], edited: true, flagged: state.groups[0]?.flagged })];
   } else if (groups.some((group) => group.key === key)) {
     groups = groups.map((group) => (group.key === key ? withMore(group, list) : group));
   } else {
@@ -131,7 +132,7 @@ export function moved(state, ids, target, newKey) {
   return {
     state: { ...state, groups: largestFirst(groups), unclustered, rearranged: true,
       corrections: [...state.corrections, { ids: list, group, isApart: target === "new" }] },
-    action: { kind: "move", count: list.length, title, key, target },
+    action: { kind: "move", count: list.length, title, key, target: made.name ? key : target },
   };
 }
 
@@ -154,7 +155,7 @@ export function merged(state, cutter, keys) {
   const others = state.groups.filter((group) => !keys.has(group.key));
   return {
     state: { ...state, groups: largestFirst([whole, ...others]), rearranged: true,
-      corrections: [...state.corrections, { ids: whole.ids, group: whole, isApart: false }] },
+      corrections: [...state.corrections, { ids: whole.ids, group: whole, isApart: false, isMerge: true }] },
     action: { kind: "merge", count: parts.length, title: whole.title, key: whole.key },
   };
 }

@@ -154,6 +154,7 @@ async function storeGroups(id, shown, numbers, settings) {
   const reason = shown.levelIndex === shown.chosenLevelIndex ? shown.reason : !shown.rearranged && reasonOf(shown).text;
   const { groupings: [grouping] } = await api.collection(id);
   await api.changeGrouping(id, api.ANY_REVISION, grouping.id, { settings, groups, reason: reason || undefined });
+  await api.chooseGrouping(id, grouping.id); // Dated photos must not open on their events now.
 }
 
 /**

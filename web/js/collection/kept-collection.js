@@ -5,7 +5,7 @@
 import * as api from "../api/collections.js";
 import { ApiError } from "../api/client.js";
 import { nameOfPlace } from "../insight/places.js";
-import { criterionOf, withCriterion } from "./criterion.js";
+import { criterionOf, isByCategory, isOwn, withCriterion } from "./criterion.js";
 import { KeptContents } from "./kept-contents.js";
 import { readState } from "./kept-reading.js";
 import { actionOf, albumActionOf, lastDone, nextToRedo } from "./kept-state.js";
@@ -61,7 +61,7 @@ export class KeptCollection extends KeptContents {
 
   /**
    * @param {string} id
-   * @param {api.How & {grouping?: number}} [how] `grouping` falls back to the first one
+   * @param {api.How & {grouping?: number}} [how] `grouping` falls back to the chosen one
    * @returns {Promise<KeptCollection>}
    */
   static async open(id, { grouping, ...how } = {}) {
@@ -402,19 +402,19 @@ export class KeptCollection extends KeptContents {
   /**
    * Show the first grouping with that criterion; it is made on first use. Rejects if the server refuses it.
    * @param {import("./criterion.js").Settings} wanted
-   * @param {boolean} isEdit change the grouping that is shown instead, which keeps its corrections
+   * @param {{isChoice?: boolean}} [how] isChoice: every device opens on it from now on, if this user may edit
    */
-  async showBy(wanted, isEdit) {
+  async showBy(wanted, { isChoice = true } = {}) {
     clearTimeout(this.#timer); // A pending slider move belongs to the previous grouping.
     this.#level = null;
     try {
       const { id, job } = await this.#enqueue(async () => {
-        const { groupings, revision } = await api.collection(this.id);
-        const { id: shown, settings } = this.grouping;
+        const { groupings } = await api.collection(this.id);
         const existing = groupings.find((one) => criterionOf(one.settings) === criterionOf(wanted));
-        return existing ? { id: existing.id, job: null }
-          : isEdit ? api.changeGrouping(this.id, revision, shown, { settings: { ...settings, ...wanted } })
-          : api.createGrouping(this.id, { settings: withCriterion(settings, wanted) });
+        const found = existing ? { id: existing.id, job: null }
+          : await api.createGrouping(this.id, { settings: withCriterion(this.grouping.settings, wanted) });
+        await (isChoice && !this.isReadOnly && api.chooseGrouping(this.id, found.id));
+        return found;
       });
       if (job) {
         this.#noteJob(job);
@@ -426,6 +426,40 @@ export class KeptCollection extends KeptContents {
         throw error;
       }
       this.#reportError(error);
+    }
+  }
+
+  /** The found groups that the user's own can start from: those that are shown, or else the subjects. */
+  get foundGrouping() {
+    return isOwn(this.grouping.settings)
+      ? this.groupings.find(({ settings }) => !isByCategory(settings) && settings.strategy !== "events") : this.grouping;
+  }
+
+  /**
+   * Start the user's own groups, or start them again. The server keeps the confirmed images where they are.
+   * Rejects if it refuses the names.
+   * @param {{from: "found"|"names"|"folders", names?: string}} start
+   */
+  async startMine({ from, names = "" }) {
+    const { id } = this.mine ?? this.grouping;
+    const byNames = from === "names"
+      && await api.createGrouping(this.id, { settings: withCriterion(this.grouping.settings, { into: names }) });
+    try {
+      await (byNames && this.follow(byNames.job));
+      const draft = byNames ? byNames.id : from === "folders" ? "labels" : this.foundGrouping?.id;
+      if (!byNames || this.job?.state !== "failed") {
+        await this.showBy({ classes_from: String(id), ...(draft !== id && { draft: String(draft) }) });
+      }
+    } finally {
+      await (byNames && api.removeGrouping(this.id, api.ANY_REVISION, byNames.id).then(() => this.catchUp()));
+    }
+  }
+
+  /** Show the grouping that has this group, for a link that was made in another. @param {string} key */
+  async showGroup(key) {
+    for (const { id } of this.groupings) {
+      const { groups } = this.cluster(key) ? { groups: [] } : await api.allGroups(this.id, { grouping: id, members: 0 });
+      await (groups.some((group) => String(group.id) === key) && this.#enqueue(() => this.#read(id)));
     }
   }
 
@@ -614,6 +648,7 @@ export class KeptCollection extends KeptContents {
         this.dispatchEvent(new CollectionEvent("decided"));
       }).catch(() => {}); // `check` retries soon.
     }
+    return this.#queue;
   }
 
   /**

@@ -4,7 +4,7 @@
 
 import * as api from "../api/collections.js";
 import { knownDate } from "../insight/dates.js";
-import { isByCategory } from "./criterion.js";
+import { isByCategory, isOwn } from "./criterion.js";
 import { KeptImages } from "./kept-images.js";
 import { favouritesOf, groupKeysOf } from "./kept-state.js";
 import { ranksOnMap } from "./order.js";
@@ -30,8 +30,8 @@ export class KeptContents extends EventTarget {
   selected = { kind: null, keys: [] };
   /** @type {Set<string>} loaded after the groups */
   videoIds = new Set();
-  isDescribing = false; // Single photos may yet join a theme.
   #videosKey = ""; // what they were loaded for
+  #allKey = ""; // the same for the details of all images
   /** @type {Set<number>} */
   #favourites = new Set();
   #state = /** @type {State} */ ({});
@@ -130,9 +130,14 @@ export class KeptContents extends EventTarget {
     return Boolean(this.grouping.settings.classes_from);
   }
 
-  /** The settings that make classes of the groups. */
-  get asClasses() {
-    return { classes_from: String(this.grouping.id) };
+  /** The user's own grouping: the one that is shown, or else the newest. */
+  get mine() {
+    return [...this.groupings, this.grouping].filter(({ settings }) => isOwn(settings)).at(-1);
+  }
+
+  /** Whether anyone has said which grouping to show. */
+  get hasChosen() {
+    return Boolean(this.#state.collection.chosen_grouping);
   }
 
   /** Whether the groups learn, and this user may see their questions and classifier. */
@@ -167,7 +172,11 @@ export class KeptContents extends EventTarget {
 
   /** Empty if the grouping has none. */
   get themes() {
-    return listThemes(this.clusters, this.themeOf, this.unclustered, (id) => this.#themeOfSingle(id));
+    return listThemes(this.clusters, this.themeOf);
+  }
+
+  get hasThemes() {
+    return this.#state.groups.some(this.themeOf);
   }
 
   /** @param {KeptGroup} group */
@@ -175,8 +184,8 @@ export class KeptContents extends EventTarget {
     return theme;
   }
 
-  /** Null until it is loaded; the event "themes" follows. @param {string} id */
-  #themeOfSingle(id) {
+  /** Null until it is loaded; the event "images" follows. @param {string} id */
+  themeOfSingle(id) {
     return this.#described.images.get(id)?.theme ?? null;
   }
 
@@ -302,6 +311,11 @@ export class KeptContents extends EventTarget {
     return ids.map((id) => knownDate(this.images.get(id).record ?? {}));
   }
 
+  /** What the server has said of an image, or null. @param {string} id */
+  recordOf(id) {
+    return this.images.get(id).record;
+  }
+
   /** An image's details, or null. @param {string} id */
   image(id) {
     const record = this.images.get(id).record;
@@ -374,23 +388,15 @@ export class KeptContents extends EventTarget {
       return;
     }
     described.key = key;
-    this.isDescribing = true;
-    const loaded = described.loaded.then(async () => {
+    described.loaded = described.loaded.then(async () => {
       if (key === described.key) {
         const { images } = await api.ungrouped(this.id, grouping.id);
-        const hasMoved = images.some(({ id, theme }) => theme !== this.#themeOfSingle(String(id)));
         described.images = new Map(images.map((image) => [String(image.id), image]));
         this.dispatchEvent(new Event("images"));
-        if (hasMoved) {
-          this.dispatchEvent(new Event("themes"));
-        }
       }
     }).catch(() => {
       described.key = ""; // File names are shown until the next attempt.
-    }).finally(() => {
-      this.isDescribing = described.loaded !== loaded;
     });
-    described.loaded = loaded;
   }
 
   /**
@@ -415,6 +421,24 @@ export class KeptContents extends EventTarget {
       // The images are shown without names.
     }
     this.#loading.delete(key);
+  }
+
+  /** Load the details of all images, once for each set of them. Rows need their shapes. */
+  async learnAll() {
+    const key = [this.count, this.hiddenCount, this.showsHidden].join();
+    if (key !== this.#allKey) {
+      this.#allKey = key;
+      this.images.learn(await api.allImages(this.id, { hidden: this.showsHidden }).catch(() => {
+        this.#allKey = "";
+        return [];
+      }));
+      this.dispatchEvent(new Event("images"));
+    }
+  }
+
+  /** How many classes the folders or a table give, and whether there are splits. @returns {Promise<{labels: number, has_splits: boolean}>} */
+  folderLabels() {
+    return api.labels(this.id, { limit: 1 }).catch(() => ({ labels: 0, has_splits: false }));
   }
 
   /** Load missing image details. @param {string[]} ids */
@@ -485,7 +509,7 @@ export class KeptContents extends EventTarget {
     const other = this.themes.length > 0 ? OTHER_THEME[this.language] : null;
     const parts = [...this.clusters.map((group) => ({ ...group, group: Number(group.key), loose: false })),
       ...this.unclustered.map((id) => ({ ids: [id], title: this.#described.images.get(id)?.description ?? "", cover: id,
-        group: null, loose: true, theme: this.#themeOfSingle(id) ?? other }))];
+        group: null, loose: true, theme: this.themeOfSingle(id) ?? other }))];
     const nameOf = (/** @type {string} */ id) => this.images.get(id).path;
     return withThemes({
       language: this.language,

@@ -28,14 +28,16 @@ async function readCovers({ id, people }, covers, boxes, how) {
 /**
  * Read everything that the page shows, at one revision.
  * @param {string} id
- * @param {number} [wanted] a grouping's id; falls back to the first one
+ * @param {number} [wanted] a grouping's id. It falls back to the chosen one, the newest classes, and the first
  * @param {api.How & {showsHidden?: boolean, boxes?: State["boxes"]}} [how] boxes: the covers that are known already
  * @returns {Promise<State & {records: api.Image[]}>}
  */
 export async function readState(id, wanted, { showsHidden = false, boxes = new Map(), ...how } = {}) {
   for (let attempt = 1; ; attempt++) {
     const collection = await api.collection(id, how);
-    const grouping = collection.groupings.find((one) => one.id === wanted) ?? collection.groupings[0];
+    const { groupings, chosen_grouping: chosen } = collection;
+    const grouping = groupings.find((one) => one.id === wanted) ?? groupings.find((one) => one.id === chosen)
+      ?? groupings.filter(({ settings }) => settings.classes_from).at(-1) ?? groupings[0];
     const [{ groups, ungrouped, hidden: hiddenNumbers, revision }, unread, log, albums, { role }] = await Promise.all([
       api.allGroups(id, { ...how, grouping: grouping.id }),
       api.allImages(id, { problem: true }, how), api.decisions(id, how), api.albums(id, how), api.access(id, how)]);

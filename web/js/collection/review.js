@@ -1,11 +1,18 @@
 // SPDX-License-Identifier: Apache-2.0
-// The review of a grouping by category. It keeps questions in hand, so that the user never waits for the server.
+// The doubtful photos of the grouping that is shown: its likely errors, and then, if it learns, the server's questions.
+// It keeps questions in hand, so that the user never waits for the server.
 
 import * as api from "../api/collections.js";
 import { ApiError } from "../api/client.js";
+import { capitalised } from "./group.js";
 import { lastDone } from "./kept-state.js";
 
-/** @typedef {{decision: api.Decision, question?: api.ClassQuestion, hasFailed?: boolean}} Step */
+/** @typedef {{decision: api.Decision, words: string, question?: api.ClassQuestion, hasFailed?: boolean}} Step */
+
+const MAX_ERRORS = 500;
+const QUESTIONS = 50; // asked for at a time
+const EXAMPLES = 4;
+const SURE = 0.7; // A question with such a chance is no longer doubtful.
 
 /** Sends "change" when it has heard from the server. */
 export class Review extends EventTarget {
@@ -18,6 +25,8 @@ export class Review extends EventTarget {
   waiting = [];
   /** @type {Step[]} what can be undone */
   steps = [];
+  /** @type {api.ClassQuestion[]|undefined} the photos that are likely in the wrong group, the likeliest first */
+  #errors;
   #collection;
   #grouping;
 
@@ -30,8 +39,24 @@ export class Review extends EventTarget {
 
   /** The open questions, the most useful first. */
   get questions() {
-    const answered = new Set(this.steps.flatMap(({ decision }) => (decision.kind === "gather" && decision.images) || []));
-    return [...this.urgent, ...this.state.questions].filter(({ image }) => !answered.has(image) && !this.skipped.has(image));
+    const answered = new Set(this.steps.flatMap(({ decision }) => (decision.kind !== "split" && decision.images) || []));
+    const all = [...this.urgent, ...this.#errors ?? [], ...this.state.questions];
+    return all.filter(({ image }) => !answered.has(image) && !this.skipped.has(image) && answered.add(image));
+  }
+
+  /** Those of them that are worth the user's time. A group that the program has named needs one look. */
+  get doubts() {
+    const { grouping: { settings: { classes_from: source, draft = source } }, groupings } = this.#collection;
+    const hasFoundNames = groupings.some(({ id }) => String(id) === draft);
+    return this.questions.filter((question) => {
+      const [{ group, chance = 0 } = { group: -1 }] = question.likely;
+      return chance < SURE || this.urgent.includes(question) || (hasFoundNames && this.classOf(group)?.confirmed === 0);
+    });
+  }
+
+  /** Whether similar photos follow the answers. */
+  get learns() {
+    return this.#collection.byCategory;
   }
 
   /** The classes' names, with those that the server has yet to hear of. */
@@ -46,31 +71,52 @@ export class Review extends EventTarget {
 
   /** Resolves after all earlier answers are saved. */
   refresh() {
-    return this.#collection.withoutReload(() => this.#read());
+    return this.#collection.withoutReload(() => this.load());
   }
 
-  async #read() {
-    this.state = await api.review(this.#collection.id, { grouping: this.#grouping, limit: 50 + this.skipped.size });
+  async load() {
+    const { id } = this.#collection;
+    [this.state, this.#errors] = await Promise.all([
+      this.learns ? api.review(id, { grouping: this.#grouping, limit: QUESTIONS + this.skipped.size }) : this.#readGroups(),
+      this.#errors ?? this.#readErrors()]);
     this.dispatchEvent(new Event("change"));
+    return this;
+  }
+
+  /** Groups that do not learn, in the form of a review. @returns {Promise<api.ClassReview>} */
+  async #readGroups() {
+    const { groups } = await api.allGroups(this.#collection.id, { grouping: this.#grouping, members: EXAMPLES + 1 });
+    const classes = groups.filter(({ hidden }) => !hidden).map(({ id, name, named_by_user: isOwn, images, members }) =>
+      ({ id, name: isOwn ? name ?? "" : capitalised(name ?? ""), size: images, confirmed: 0, examples: members }));
+    return { images: this.#collection.size, confirmed: 0, errors_left: null, unsorted: 0, questions: [], classes, pairs: [] };
+  }
+
+  /** A photo belongs to its event whatever it shows. */
+  async #readErrors() {
+    const { id, byEvent } = this.#collection;
+    const { images } = byEvent ? { images: [] } : await api.outliers(id, { limit: MAX_ERRORS, grouping: this.#grouping });
+    return images.filter(({ score }) => score >= api.OUTLIER_SCORE).map(({ id: image, group: now, nearest }) =>
+      ({ image, now, likely: [nearest, now].flatMap((group) => (group === null ? [] : { group })) }));
   }
 
   /**
    * Queue a decision. If it fails, its question is open again.
-   * @param {api.Decision} decision @param {api.ClassQuestion} [question]
+   * @param {api.Decision} decision @param {string} words what it does @param {api.ClassQuestion} [question]
    */
-  decide(decision, question) {
+  decide(decision, words, question) {
     /** @type {Step} */
-    const step = { decision, question };
+    const step = { decision, words, question };
     this.steps.push(step);
     this.waiting.push(step);
     return this.#collection.withoutReload(async () => {
       // An earlier answer may have made the class meanwhile.
       const known = decision.into === "new" && this.state.classes.find(({ name }) => name === decision.text);
       const sent = known ? { kind: "gather", group: known.id, images: decision.images } : decision;
-      const follow = this.waiting.length === 1 || "text" in sent;
+      const follow = (this.learns && this.waiting.length === 1) || "text" in sent;
       try {
         const made = await api.decide(this.#collection.id, api.ANY_REVISION, { ...sent, grouping: this.#grouping, follow });
-        await (follow && this.#read().catch(() => {})); // The answer is saved, and the questions in hand will do.
+        this.#errors = this.#errors?.filter(({ image }) => !made.followers?.some((one) => one.image === image));
+        await (follow && this.load().catch(() => {})); // The answer is saved, and the questions in hand will do.
         return made;
       } catch (error) {
         step.hasFailed = true;
@@ -96,7 +142,7 @@ export class Review extends EventTarget {
           throw new ApiError("changed");
         }
         await api.undo(id, api.ANY_REVISION);
-        await this.#read();
+        await this.load();
       }
     });
   }

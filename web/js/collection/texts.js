@@ -13,16 +13,6 @@ import { changed } from "./group.js";
  * @typedef {{round: number, known: Map<string, Text>}} Saved
  */
 
-/**
- * Whether more than a fifth of the images have left or are new; the server has the same rule
- * (src/domain/collection/collection.h).
- * @type {(before: string[], now: string[]) => boolean}
- */
-function changedMuch(before, now) {
-  const earlier = new Set(before);
-  return 5 * now.filter((id) => earlier.has(id)).length < 4 * Math.max(before.length, now.length);
-}
-
 /** The finaliser of MurmurHash3. @param {number} number */
 function mixBits(number) {
   let hash = Math.imul(number ^ (number >>> 16), 0x85ebca6b);
@@ -68,9 +58,9 @@ export class Texts {
     this.#round++;
   }
 
-  /** @param {Group} group */
-  isOutdated({ basis, ids }) {
-    return (basis !== ids && changedMuch(basis, ids)) || (this.#textOf(basis)?.round ?? 0) < this.#round;
+  /** Moving photos renames no group: only new and merged ones have no basis. @param {Group} group */
+  isOutdated({ basis }) {
+    return basis.length === 0 || (this.#textOf(basis)?.round ?? 0) < this.#round;
   }
 
   /** The state with these texts, or the same object if nothing changes. @param {State} state @returns {State} */

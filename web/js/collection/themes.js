@@ -22,8 +22,7 @@ const MAX_NAME_BYTES = 127; // the server's limit
 
 /**
  * @template [G=import("./group.js").Group]
- * @typedef {{name: string, groups: G[], alone: string[], size: number}} Theme `alone` are its ungrouped images;
- *   `size` counts all its images
+ * @typedef {{name: string, groups: G[], size: number}} Theme `size` counts the images of its groups
  */
 
 /**
@@ -42,28 +41,18 @@ export function cleanThemeName(typed) {
  * @template {{ids: unknown[]}} G
  * @param {G[]} groups
  * @param {(group: G) => string|null} themeOf
- * @param {string[]} [alone] ungrouped images. Each joins its theme if that has groups, or else "Other photos" if that has.
- * @param {(id: string) => string|null} [themeOfAlone]
  * @returns {Theme<G>[]}
  */
-export function listThemes(groups, themeOf, alone = [], themeOfAlone = () => null) {
+export function listThemes(groups, themeOf) {
   /** @type {Map<string, Theme<G>>} */
   const themes = new Map();
   for (const group of groups) {
     const name = themeOf(group);
     if (name) {
-      const theme = themes.get(name) ?? { name, groups: [], alone: [], size: 0 };
+      const theme = themes.get(name) ?? { name, groups: [], size: 0 };
       theme.groups.push(group);
       theme.size += group.ids.length;
       themes.set(name, theme);
-    }
-  }
-  const other = [...themes.values()].find(isOtherTheme);
-  for (const id of alone) {
-    const theme = themes.get(themeOfAlone(id) ?? "") ?? other;
-    if (theme) {
-      theme.alone.push(id);
-      theme.size++;
     }
   }
   return [...themes.values()].sort((a, b) => Number(isOtherTheme(a)) - Number(isOtherTheme(b)) || b.size - a.size);

@@ -3,7 +3,7 @@
 // line's (src/exports/folder_plan.h).
 
 import { startOf } from "../insight/dates.js";
-import { prefixedName, UNCLUSTERED } from "./folder-names.js";
+import { distinctNames, prefixedName, UNCLUSTERED } from "./folder-names.js";
 
 /**
  * @typedef {import("../insight/dates.js").Photo} Photo
@@ -39,13 +39,5 @@ export function eventFolderNames(events, rest) {
     const prefix = !day ? UNDATED : time && perDay.get(day) > 1 ? `${day} ${time.replace(":", ".")}` : day;
     return prefixedName(prefix, withoutDate(title, day));
   });
-  const taken = new Set();
-  return [...names, startOf(rest) ? UNCLUSTERED : UNDATED].map((name) => {
-    let unique = name;
-    for (let number = 2; taken.has(unique.normalize().toLowerCase()); number++) {
-      unique = `${name} (${number})`;
-    }
-    taken.add(unique.normalize().toLowerCase());
-    return unique;
-  });
+  return distinctNames([...names, startOf(rest) ? UNCLUSTERED : UNDATED]);
 }

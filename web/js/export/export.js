@@ -1,21 +1,22 @@
 // What the reader can take away: folders of images, tables, data, a page to look at.
 
+import { datasetUrl, samples as listSamples } from "../api/collections.js";
 import { RemoteFile } from "../collection/kept-images.js";
 import { withThemes } from "../collection/themes.js";
 import { t } from "../i18n.js";
 import { reasonOf } from "../reason.js";
 import { toCsv } from "./csv.js";
 import { canSaveAs, download, saveAs, writeParts } from "./download.js";
-import { eventFolderNames } from "./event-folders.js";
-import { baseName, fileName, FileNames, folderName, UNCLUSTERED } from "./folder-names.js";
+import { baseName, fileName, FileNames, titleAsName } from "./folder-names.js";
+import { CSV_NAME, folderNames } from "./folders.js";
 import { galleryFiles } from "./gallery.js";
 import { toJson } from "./json.js";
 import { zipParts } from "./zip.js";
 
 // A large Blob is made of pieces, one at a time, so that no step takes long.
 const PARTS_PER_PIECE = 256; // of an archive
-const CSV_NAME = "groups.csv";
-export const BYTE_ORDER_MARK = "\uFEFF"; // without it, Excel shows accents as other letters
+const SMALL_BYTES = 256 * 2 ** 20; // An archive below this is downloaded without asking for a place.
+const BYTE_ORDER_MARK = "\uFEFF"; // without it, Excel shows accents as other letters
 
 /**
  * @typedef {object} ExportOptions
@@ -26,7 +27,9 @@ export const BYTE_ORDER_MARK = "\uFEFF"; // without it, Excel shows accents as o
  *   these paths instead of the groups
  * @property {string} [title] what the file is called
  * @property {string} [folder] an archive has `only` in one folder of this name, instead of the groups
- * @property {boolean} [isNumbered] the names in that folder begin with their position in `only`
+ * @property {boolean} [isNumbered] the names in that folder begin with their position in `only`; without
+ *   `folder`, the groups' folders are named as on the command line
+ * @property {import("../api/collections.js").DatasetQuery} [dataset] what a training set leaves out
  * @property {AbortSignal} [signal]
  * @property {(id: string, error: Error) => void} [onUnreadable] a file that cannot be read any more and
  *   is left out: the id of a chosen image, or the name of a file on the server
@@ -90,26 +93,14 @@ function galleryZipParts(_collection, images, options) {
   return zipParts(files(), { signal: options.signal });
 }
 
-/** One folder for each group, and one for all that are in none: `{name, ids}`. */
-function foldersOf(collection, count) {
-  const { clusters, unclustered } = collection;
-  const titles = clusters.map(({ renamed, title, description }) => (renamed ? title : description) ?? "");
-  const photosOf = (ids) => ids.map((id) => collection.image(id) ?? {});
-  const names = collection.byEvent
-    ? eventFolderNames(clusters.map(({ ids }, i) => ({ title: titles[i], photos: photosOf(ids) })), photosOf(unclustered))
-    : [...titles.map((title, index) => folderName(index, count, title)), UNCLUSTERED];
-  return [...clusters, { ids: unclustered }].map(({ ids }, i) => ({ name: names[i], ids }));
-}
-
 /** An image and what belongs to it. */
 const filesOf = ({ id, file, path, companions = [] }) => [{ file, path: path ?? id }, ...companions];
 
-/**
- * The files of a one-off result, folder by folder. The server does not have them, so the page names them by the
- * program's rules; tests/browser/same-export.test.mjs compares the two.
- */
-function* chosenFiles(folders, images, wanted) {
-  for (const folder of folders) {
+/** The files of a one-off result, folder by folder. */
+function* chosenFiles(collection, images, { only, isNumbered }) {
+  const wanted = only && new Set(only);
+  for (const [key, name] of folderNames(collection, isNumbered)) {
+    const folder = { name, ids: collection.cluster(key)?.ids ?? collection.unclustered };
     const names = new FileNames();
     for (const image of folder.ids.filter((id) => wanted?.has(id) ?? true).flatMap((id) => images.get(id) ?? [])) {
       const files = filesOf(image);
@@ -123,15 +114,16 @@ function* chosenFiles(folders, images, wanted) {
 const idsOf = (collection) => [...collection.clusters.flatMap((group) => group.ids), ...collection.unclustered];
 
 /** The files of a saved collection, as the server lists them. */
-async function savedFiles(collection, { only, groups = [], signal, onUnreadable }) {
+async function savedFiles(collection, { only, groups = [], isNumbered, signal, onUnreadable }) {
   const isPart = Boolean(only) || collection.showsHidden;
   const ids = new Set(only ?? idsOf(collection));
   const files = (await collection.exportFiles(collection.showsHidden || (isPart && groups.length === 0), { signal }))
     .filter(({ image, group }) => !isPart || (image === null ? !only || groups.includes(String(group)) : ids.has(String(image))));
   files.forEach(({ image }) => ids.delete(String(image)));
   ids.forEach((id) => onUnreadable?.(collection.images.get(id).path, new Error("The server does not list it.")));
-  return files.map(({ name, target, url, size, mtime, image }) => ({
-    name: target, path: name, id: name, owner: image, blob: new RemoteFile(url, size),
+  const folders = isNumbered ? new Map() : folderNames(collection);
+  return files.map(({ name, target, url, size, mtime, image, group }) => ({
+    name: target.replace(/^[^/]*/, (own) => folders.get(group === null ? null : String(group)) ?? own), path: name, id: name, owner: image, blob: new RemoteFile(url, size),
     date: new Date((image && collection.images.get(String(image)).record?.taken_at) || mtime * 1000),
   }));
 }
@@ -144,19 +136,17 @@ function inOneFolder(files, { folder, only, isNumbered }) {
   const prefix = (at) => (isNumbered ? `${String(at + 1).padStart(Math.max(3, String(photos.size).length), "0")} ` : "");
   return [...photos.values()].filter((own) => own.length > 0)
     .flatMap((own, at) => names.addAll(own.map(({ path }) => (isNumbered ? prefix(at) + baseName(path) : path)))
-      .flatMap((name, i) => (name ? { ...own[i], name: `${safeName(folder)}/${name}` } : [])));
+      .flatMap((name, i) => (name ? { ...own[i], name: `${titleAsName(folder)}/${name}` } : [])));
 }
 
 /** The files of an archive. With groups, their table comes first. */
 async function groupFiles(collection, images, options) {
-  const { only, folder, onRenamed } = options;
-  const whole = collection.toDocument(); // as it is now: the reader may go on editing
+  const { folder, onRenamed } = options;
   const table = folder ? [] : [{ name: CSV_NAME, blob: exportCsv(collection, images, options), date: new Date() }];
-  const grouped = collection.exportFiles ? await savedFiles(collection, options)
-    : [...chosenFiles(foldersOf(collection, whole.clusters.length), images, only && new Set(only))];
+  const grouped = collection.exportFiles ? await savedFiles(collection, options) : [...chosenFiles(collection, images, options)];
   const files = folder ? inOneFolder(grouped, options) : grouped;
   for (const { path, name } of files) {
-    if (!options.isNumbered && baseName(path) !== baseName(name)) {
+    if (!(folder && options.isNumbered) && baseName(path) !== baseName(name)) {
       onRenamed?.(path, baseName(name));
     }
   }
@@ -208,6 +198,14 @@ async function archiveOf(zip) {
  */
 export const exportZip = (collection, images, options) => archiveOf(exportZipParts(collection, images, options));
 
+/** The server's file of a training set, whose classes are the groups that are shown. */
+const datasetFile = (name, query) => ({ name, async make({ id, grouping }, _images, { dataset, signal }) {
+  const file = await new RemoteFile(datasetUrl(id, { ...dataset, ...query, grouping: grouping.id }), 0).load(signal);
+  return query.format === "csv" ? new Blob([BYTE_ORDER_MARK, file], { type: "text/csv" }) : file;
+} });
+
+export const DATASET_KINDS = ["training", "labels", "changes", "coco", "fiftyone"];
+
 const KINDS = {
   zip: { extension: "zip", parts: exportZipParts },
   folder: { extension: "zip", parts: galleryZipParts, isGallery: true },
@@ -215,6 +213,12 @@ const KINDS = {
   csv: { extension: "csv", make: exportCsv },
   json: { extension: "json", make: exportJson },
   classifier: { extension: "classifier.json", make: (collection) => collection.classifier() },
+  training: { name: "dataset.zip", parts: exportZipParts },
+  labels: datasetFile("dataset.csv", { format: "csv" }),
+  changes: datasetFile("changes.csv", { format: "csv", rows: "changes" }),
+  leaks: datasetFile("leaks.csv", { format: "csv", rows: "leaks" }),
+  coco: datasetFile("coco.json", { format: "coco" }),
+  fiftyone: datasetFile("labels.json", { format: "fiftyone" }),
 };
 
 /** Update a saved collection if need be. Returns options that leave out what the update has found or hidden. */
@@ -232,12 +236,12 @@ function suggestedName(kind, title) {
   const now = new Date();
   const day = [now.getFullYear(), now.getMonth() + 1, now.getDate()]
     .map((number) => String(number).padStart(2, "0")).join("-");
-  return safeName(`${title ?? t("export.fileName", { day })}.${KINDS[kind].extension}`);
+  return KINDS[kind].name ?? safeName(`${title ?? t("export.fileName", { day })}.${KINDS[kind].extension}`);
 }
 
 /**
  * Make a file of the result and give it to the reader. Call it straight from a click: where the
- * browser can ask for a place to save, an archive is written there piece by piece.
+ * browser can ask for a place to save, a large archive is written there piece by piece.
  * @param {keyof KINDS} kind "folder" is a gallery's folder in an archive
  * @param {ExportOptions & Partial<import("./gallery.js").GalleryOptions>} [options]
  * @returns {Promise<{name: string, leftOut: string[], renamed: string[], stills: string[], twins: string[]}|null>} null
@@ -249,7 +253,10 @@ export async function exportAs(kind, collection, images, which = {}) {
   const made = { name: suggestedName(kind, which.title), leftOut: [], renamed: [], stills: [], twins: [] };
   const options = { ...which, onUnreadable: (id) => made.leftOut.push(id), onStill: (path) => made.stills.push(path),
     onRenamed: (path, given) => made.renamed.push(`${path} → ${given}`) };
-  const handle = parts && canSaveAs() ? await saveAs(made.name, { "application/zip": [".zip"] }) : undefined;
+  if (kind === "training") {
+    options.samples = () => listSamples(collection.id, { ...which.dataset, grouping: collection.grouping.id });
+  }
+  const handle = parts && canSaveAs() && (images.bytes ?? Infinity) > SMALL_BYTES ? await saveAs(made.name, { "application/zip": [".zip"] }) : undefined;
   if (handle === null) {
     return null;
   }

@@ -44,6 +44,25 @@ export function folderName(index, count, title) {
   return withoutTail(cut(name.replace(UNSAFE, "_"), MAX_FOLDER_BYTES));
 }
 
+/** A title is no path, so what precedes a slash stays; a dot at its start would hide the folder. */
+export function titleAsName(title) {
+  const name = withoutTail(cut(title.replace(UNSAFE, "_").replace(/^\./, "_"), MAX_FOLDER_BYTES));
+  return RESERVED.test(name) ? `_${name}` : name;
+}
+
+/** Names that repeat an earlier or a `reserved` one, in any case, get " (2)". */
+export function distinctNames(names, reserved = []) {
+  const taken = new Set(reserved);
+  return names.map((name) => {
+    let unique = name;
+    for (let number = 2; taken.has(unique.normalize().toLowerCase()); number++) {
+      unique = `${name} (${number})`;
+    }
+    taken.add(unique.normalize().toLowerCase());
+    return unique;
+  });
+}
+
 /** "2025-07-12 Lisbon" @type {(prefix: string, title: string) => string} */
 export const prefixedName = (prefix, title) =>
   withoutTail(`${prefix} ${cut(title.replace(UNSAFE, "_"), MAX_TITLE_BYTES)}`);

@@ -4,8 +4,8 @@
 /** The last open collection, stored under the empty id. */
 export const LAST_COLLECTION = "last-collection";
 
-/** The id of the last grouping shown; 0 means the first. Without it, the page chooses what to open on. */
-export const GROUPING = "grouping";
+/** Whether groups are rows rather than cards, stored under the empty id. */
+export const ROWS = "rows";
 
 /** @type {(what: string, collection: string) => string} */
 const nameOf = (what, collection) => `${what}:${collection}`;

@@ -1,20 +1,16 @@
 // What the reader can do with the result, whichever button, key or gesture asks for it.
 
 import { inOrder, oldestFirst, similarTogether } from "../collection/order.js";
-import { cleanThemeName, isOtherTheme, isRestOf, OTHER_THEME } from "../collection/themes.js";
+import { cleanThemeName, isRestOf, OTHER_THEME } from "../collection/themes.js";
 import { plural, t } from "../i18n.js";
-import { keep, kept } from "../insight/kept.js";
+import { keep, kept, ROWS } from "../insight/kept.js";
 import { countText } from "./count-text.js";
 import { Dock } from "./dock.js";
 import { say } from "./live.js";
 import { askTarget, askTheme, askToMerge, newNameOf } from "./move-dialog.js";
-import { ALL_GROUPS, ALONE, FOLLOWERS, Route, UNUSUAL } from "./route.js";
+import { ALONE, FOLLOWERS, Route, UNUSUAL } from "./route.js";
 import { Selection } from "./selection.js";
 import { askName } from "./sheet.js";
-
-/** The first theme that has one of these groups. */
-const themeWith = (themes, wanted) =>
-  themes.find(({ groups }) => groups.some((group) => wanted.some(({ key }) => key === group.key)));
 
 /**
  * The verbs of a view. Edits are the collection's; here is what goes with them, and action-table.js offers them.
@@ -32,9 +28,10 @@ export class Actions extends EventTarget {
   images;
   collection;
   route;
-  /** Whether the wall has a row for each group rather than cards. One choice holds for all collections. */
-  inRows = kept("rows", "", false);
-  #themes; // as they were before the last change
+  /** Whether the wall has a row for each group rather than cards. */
+  inRows;
+  #places = new Map(); // of the groups on the wall, by key
+  #keepsPlaces = false; // Moving a photo must not shuffle the rows, although their sizes change.
 
   /**
    * @param {import("../collection/collection.js").Collection
@@ -52,9 +49,12 @@ export class Actions extends EventTarget {
     { shown, route = new Route(signal, collection.groupsAddress), selection, save = null }) {
     super();
     Object.assign(this, { collection, images, signal, shown, route, save, selection: selection ?? new Selection() });
-    collection.addEventListener("change", () => this.#forget(), { signal });
-    this.#themes = collection.themes;
-    this.order = this.#lastOrder;
+    collection.addEventListener("change", ({ detail: { kind } }) => {
+      this.#keepsPlaces = this.inRows && (kind === "move" || (this.#keepsPlaces && ["names", "rename"].includes(kind)));
+      this.#forget();
+    }, { signal });
+    this.inRows = !collection.address || kept(ROWS, "", false);
+    this.order = kept(this.#orderKey, collection.id ?? "", collection.byEvent ? "date" : "size");
     if (collection.selected && !selection) {
       const { kind, keys } = collection.selected;
       this.selection.set(keys.length ? kind : null, keys);
@@ -72,10 +72,10 @@ export class Actions extends EventTarget {
     this.selection.set("image", this.shown().ids);
   }
 
-  /** "12 images"; in a collection with videos, "10 photos, 2 videos". @param {string[]} ids */
+  /** "12 photos", or "10 photos, 2 videos". @param {string[]} ids */
   countOf(ids) {
     const { videoIds } = this.collection;
-    return countText(ids.length, videoIds?.size ? ids.filter((id) => videoIds.has(id)).length : null);
+    return countText(ids.length, videoIds?.size ? ids.filter((id) => videoIds.has(id)).length : 0);
   }
 
   /** Whether the server has yet to make the first groups. */
@@ -93,72 +93,50 @@ export class Actions extends EventTarget {
   }
 
   get #orderKey() {
-    return this.collection.byEvent ? "event-order" : this.inRows ? "row-order" : "order";
-  }
-
-  get #lastOrder() {
-    const { id = "", byEvent } = this.collection;
-    return kept(this.#orderKey, id, byEvent ? "date" : this.inRows ? "similar" : "size");
-  }
-
-  toggleRows() {
-    this.inRows = !this.inRows;
-    keep("rows", "", this.inRows);
-    this.order = this.#lastOrder;
+    return this.collection.byEvent ? "event-order" : "order";
   }
 
   /** Sort the groups differently from now on. @param {string} order */
   sortBy(order) {
     this.order = order;
+    this.#keepsPlaces = false;
     keep(this.#orderKey, this.collection.id ?? "", order);
   }
 
-  /** The theme that is open, or null. */
-  get theme() {
-    const { theme } = this.route.place;
-    return this.collection.themes.find(({ name }) => name === theme) ?? null;
-  }
-
-  /** Whether the wall has the themes rather than groups. */
-  get showsThemes() {
-    return !this.inRows && this.collection.themes.length > 0 && this.route.place.theme !== ALL_GROUPS && !this.theme;
+  /** Themes are headings, unless the groups are sorted across them. */
+  get #isByTheme() {
+    return ["size", "similar"].includes(this.order) && this.collection.hasThemes;
   }
 
   /** The groups as the wall has them. */
   get groups() {
-    return this.#sorted(this.theme?.groups ?? this.collection.clusters);
+    const { collection, order } = this;
+    const { byCategory, language } = collection;
+    const placeOf = ({ key }) => this.#places.get(key) ?? this.#places.size;
+    const clusters = this.#keepsPlaces ? [...collection.clusters].sort((a, b) => placeOf(a) - placeOf(b)) : collection.clusters;
+    this.#places = new Map(clusters.map(({ key }, place) => [key, place]));
+    const isRest = (group) => (byCategory ? group.title === OTHER_THEME[language] : isRestOf(group, collection.themeOf(group) ?? ""));
+    const sorted = order === "similar" ? similarTogether(clusters, collection.themes, collection.similarityRanks())
+      : this.#isByTheme ? similarTogether(clusters, collection.themes, isRest)
+        : inOrder(clusters, order, (group) => collection.dateOf(group));
+    const isLast = (group) => !group.pinned && isRest(group);
+    return byCategory ? [...sorted].sort((a, b) => isLast(a) - isLast(b)) : sorted;
   }
 
-  /** The groups that one leafs through from a group: while a theme is open, those of its own theme. */
-  groupsAround(key) {
-    const { themes, clusters } = this.collection;
-    return this.#sorted((this.theme && themeWith(themes, [{ key }]))?.groups ?? clusters);
-  }
-
-  #sorted(groups) {
-    const { theme, collection, order } = this;
-    const sorted = order === "similar" ? similarTogether(groups, collection.themes, collection.similarityRanks())
-      : inOrder(groups, order, (group) => collection.dateOf(group));
-    const isLast = (group) => !group.pinned && (collection.byCategory
-      ? group.title === OTHER_THEME[collection.language] : isRestOf(group, theme.name));
-    return collection.byCategory || theme ? [...sorted].sort((a, b) => isLast(a) - isLast(b)) : sorted;
+  /** What stands above a group on the wall: its theme, or the year of an event. Null if the wall has no headings. */
+  headingOf(group) {
+    const { collection, order } = this;
+    const isByYear = collection.byEvent && order === "date";
+    if (!isByYear && !this.#isByTheme) {
+      return null;
+    }
+    return group.pinned ? t("byEvent.pinned")
+      : isByYear ? collection.dateOf(group).slice(0, 4) || t("timeline.undated") : collection.themeOf(group) ?? t("wall.alone");
   }
 
   /** The key of the words for the images that are in no group; with "Why" it explains them. */
   get aloneWords() {
-    return this.collection.byEvent ? "byEvent.alone" : this.isInNamedTheme ? "themes.alone" : "wall.alone";
-  }
-
-  /** Whether a theme other than "Other photos" is open. */
-  get isInNamedTheme() {
-    return this.theme !== null && !isOtherTheme(this.theme);
-  }
-
-  /** The ungrouped images, without those that the card of a named theme leads to. */
-  get #otherPhotos() {
-    const { themes, unclustered } = this.collection;
-    const placed = new Set(this.showsThemes ? themes.flatMap((theme) => (isOtherTheme(theme) ? [] : theme.alone)) : []);
-    return unclustered.filter((id) => !placed.has(id));
+    return this.collection.byEvent ? "byEvent.alone" : "wall.alone";
   }
 
   /** The name of a group, of the wall's other places, or of a group that has none. */
@@ -187,15 +165,20 @@ export class Actions extends EventTarget {
     if (key !== null) {
       return t("wall.inGroup", { title: this.titleOf(key) });
     }
-    return this.route.place.group === FOLLOWERS ? this.titleOf(ALONE) : this.collection.image(id).description || this.nameOf(id);
+    if (this.route.place.group === FOLLOWERS) {
+      return this.titleOf(ALONE);
+    }
+    const theme = this.collection.themeOfSingle(id);
+    const words = this.collection.image(id).description || this.nameOf(id);
+    return theme && theme !== OTHER_THEME[this.collection.language] ? `${theme}: ${words}` : words;
   }
 
   /** Ids that a place shows, or null where there is no such place any more. */
   idsOf(key) {
-    if (key === ALONE) {
-      return this.theme?.alone ?? this.#otherPhotos;
-    }
     const { collection } = this;
+    if (key === ALONE) {
+      return collection.unclustered;
+    }
     if (key === UNUSUAL) {
       return collection.outliers;
     }
@@ -255,9 +238,10 @@ export class Actions extends EventTarget {
     }
   }
 
-  /** The name of another theme merges the two. @param {string} theme @param {string|null} [name] */
-  renameTheme(theme, name) {
-    const text = cleanThemeName(name ?? "");
+  /** The name of another theme merges the two. */
+  async askRenameTheme(theme) {
+    const typed = await askName({ title: t("themes.rename"), submit: t("edit.rename"), value: theme });
+    const text = cleanThemeName(typed ?? "");
     if (text && text !== theme) {
       this.collection.renameTheme(theme, text);
     }
@@ -291,22 +275,23 @@ export class Actions extends EventTarget {
     }
   }
 
-  /** Ask for the theme to merge this one into, then do so. */
-  async askMergeTheme(theme) {
-    this.renameTheme(theme, await askTheme(this, t("themes.mergeTitle", { title: theme }), { except: theme }));
-  }
-
   /** Ask for a theme, then move the groups there. */
   async askMoveToTheme(keys) {
     const { collection } = this;
-    const themeOf = (key) => collection.cluster(key) && collection.themeOf(collection.cluster(key));
-    const homes = new Set(keys.map(themeOf));
+    const homes = new Set(keys.map((key) => collection.themeOf(collection.cluster(key))));
     const to = await askTheme(this, plural("themes.moveTitle", keys.length, { title: this.titleOf(keys[0]) }),
-      { except: homes.size === 1 ? themeOf(keys[0]) : null, canAdd: true });
-    const moving = keys.filter((key) => collection.cluster(key) && themeOf(key) !== to);
-    if (to && moving.length) {
+      homes.size === 1 ? [...homes][0] : null);
+    if (to) {
+      this.moveToTheme(keys, to);
+    }
+  }
+
+  moveToTheme(keys, theme) {
+    const { collection } = this;
+    const moving = keys.filter((key) => collection.cluster(key) && collection.themeOf(collection.cluster(key)) !== theme);
+    if (moving.length > 0) {
       this.selection.clear();
-      collection.moveToTheme(moving, to);
+      collection.moveToTheme(moving, theme);
     }
   }
 
@@ -315,11 +300,6 @@ export class Actions extends EventTarget {
     const { collection, selection, route } = this;
     selection.keep((key) => (selection.kind === "group"
       ? collection.cluster(key) : collection.image(key)));
-    const open = this.#themes.find(({ name }) => name === route.place.theme);
-    this.#themes = collection.themes;
-    if (open && !this.theme) { // renamed or merged: follow its groups
-      route.replace({ ...route.place, theme: themeWith(this.#themes, open.groups)?.name ?? null });
-    }
     if (route.place.group !== null && !this.idsOf(route.place.group)) {
       route.replace({});
     }

@@ -35,7 +35,7 @@ export class ClusterView extends HTMLElement {
     this.#grids = [photoGrid(actions, { open }), photoGrid(actions, { open, captions: true })];
     this.#title.addEventListener("dblclick", () => this.rename());
     this.#tools = new ActionButtons(() => targetOf(actions, "view"), { room: [0, 3], signal: actions.signal,
-      except: ["export", "download"], moreItems: () => this.#menuItems() });
+      except: ["export"], moreItems: () => this.#menuItems() });
   }
 
   /** The group's actions, for the toolbar. */
@@ -90,7 +90,7 @@ export class ClusterView extends HTMLElement {
     this.#title.textContent = this.#actions.titleOf(key);
     this.#facts.replaceChildren(group ? this.#describe(group)
       : `${this.#actions.countOf(ids)}. ${t(`${key === ALONE ? this.#actions.aloneWords : WORDS[key]}Why`)}`);
-    const [before, after] = neighbours(this.#actions.groupsAround(key), key);
+    const [before, after] = neighbours(this.#actions.groups, key);
     this.#steps.replaceChildren(...(group ? [
       this.#step("left", before, "cluster.previous"), this.#step("right", after, "cluster.next"),
     ] : []));
@@ -100,17 +100,14 @@ export class ClusterView extends HTMLElement {
     this.#grid.markAll();
   }
 
-  #describe({ ids, description, note, broad, renamed }) {
+  #describe({ ids, description, note, renamed }) {
     const { collection } = this.#actions;
     const parts = [this.#actions.countOf(ids)];
-    if (collection.themes.length > 0) {
-      parts.push(t("themes.of", { title: collection.themeOf(collection.cluster(this.#key)) }));
+    if (collection.hasThemes) {
+      parts.push(t("themes.of", { title: collection.themeOf(collection.cluster(this.#key)) ?? t("wall.alone") }));
     }
     if (renamed && description) {
       parts.push(t("cluster.describedAs", { description }));
-    }
-    if (broad && !renamed && !collection.byEvent) { // An event's title is no description.
-      parts.push(t("kept.broad"));
     }
     return parts.join(" · ") + (note && !renamed ? `. ${note}` : "");
   }

@@ -1,25 +1,23 @@
-// <ic-cluster-wall>: the themes or the groups as covers or rows, and below them the places of what is in no group.
+// <ic-cluster-wall>: the groups as cards or rows, and below them the places of what is in no group.
 
-import { isOtherTheme } from "../collection/themes.js";
 import { plural, t } from "../i18n.js";
-import { cardHeight, cardVersion, clusterCard, renameOnCard, rowCovers, rowHeight } from "./cluster-card.js";
+import { cardHeight, cardVersion, clusterCard, renameOnCard, rowSize, updateCard } from "./cluster-card.js";
 import { dragFrom, dropOn } from "./drag.js";
 import { button, element } from "./element.js";
+import { packed } from "./flow-layout.js";
 import { icon } from "./icons.js";
 import { photoGrid } from "./photo-grid.js";
 import { picture } from "./picture.js";
 import { ALONE, UNUSUAL } from "./route.js";
 import { selectIn } from "./selection.js";
-import { ThemeCards } from "./theme-views.js";
 import { VirtualGrid } from "./virtual-grid.js";
 
 const PREVIEW_ROWS = 2;
 const UNGROUPED_ROWS = 6; // In a small set, half of the photos may be here.
 const GLIDE_MS = 320;
 const HEADING_PX = 40;
-const LAYOUT = { role: "list", minColumn: (width) => (width < 600 ? 136 : 270), gap: 14 };
-const CARDS = { ...LAYOUT, rowHeight: cardHeight };
-const ROWS = { minColumn: 560, gap: 6, rowHeight };
+const GAP_PX = 14;
+const ROW_GAP_PX = 20;
 
 /** One of the places below the wall: a few of its images, and the way to all of them. */
 class Place {
@@ -29,7 +27,8 @@ class Place {
     this.hint = element("p", { className: "hint" });
     this.title = element("h3", { id: `place-${key}`, tabIndex: -1 });
     this.all = button("button quiet small", "", () => actions.route.go({ group: key }));
-    this.grid = photoGrid(actions, { captions: true, maxRows: key === ALONE ? UNGROUPED_ROWS : PREVIEW_ROWS,
+    const size = actions.inRows ? { keepsShapes: true } : { maxRows: key === ALONE ? UNGROUPED_ROWS : PREVIEW_ROWS };
+    this.grid = photoGrid(actions, { ...size, captions: true,
       open: (id) => actions.route.go({ image: id }) });
     this.grid.addEventListener("layout", () => {
       this.all.hidden = this.grid.items.length <= this.grid.shown;
@@ -44,15 +43,9 @@ class Place {
     (this.all.hidden ? this.title : this.all).focus();
   }
 
-  /** A theme shows its own ungrouped images. The rest end the wall, unless it has the theme "Other photos". */
-  #belongsHere() {
-    const { collection, showsThemes, theme } = this.actions;
-    return this.key === ALONE ? !(showsThemes && collection.themes.some(isOtherTheme)) : !theme;
-  }
-
   draw() {
     const ids = this.actions.idsOf(this.key);
-    this.node.hidden = ids.length === 0 || this.actions.isPending || !this.#belongsHere();
+    this.node.hidden = ids.length === 0 || this.actions.isPending;
     const words = this.key === ALONE ? this.actions.aloneWords : "wall.unusual";
     this.hint.textContent = t(`${words}Why`);
     this.title.replaceChildren(t(words), " ",
@@ -86,8 +79,6 @@ export class ClusterWall extends HTMLElement {
     this.#actions = actions;
     const { selection, route } = actions;
     this.#places = [new Place(actions, ALONE), new Place(actions, UNUSUAL)];
-    this.themes = new ThemeCards(actions, { ...LAYOUT,
-      mark: (card, { groups }) => card.classList.toggle("has-selected", groups.some(({ key }) => this.#touched.has(key))) });
     this.#arrivals = photoGrid(actions, { open: (image) => route.go({ image }) });
     this.#setUpGrid();
     selectIn(this.#grid, { kind: "group", selection, open: (key) => route.go({ group: key }),
@@ -101,13 +92,12 @@ export class ClusterWall extends HTMLElement {
     const { collection, selection: { kind, keys } } = this.#actions;
     this.#touched = new Set(kind === "image" ? keys.map((id) => collection.clusterOf(id)) : []);
     this.#grid.markAll();
-    this.themes.grid.markAll();
   }
 
   connectedCallback() {
     if (!this.firstChild) {
       const { collection, images } = this.#actions;
-      this.append(this.#arrivals, this.themes.grid, this.#grid, ...this.#places.map(({ node }) => node));
+      this.append(this.#arrivals, this.#grid, ...this.#places.map(({ node }) => node));
       if (collection.errors.length) {
         this.append(element("section", { className: "place", "data-place": "errors",
           "aria-labelledby": "place-errors" },
@@ -120,51 +110,76 @@ export class ClusterWall extends HTMLElement {
   }
 
   #setUpGrid() {
-    const { selection, route } = this.#actions;
-    const asShown = (group) =>
-      (this.#actions.inRows ? { ...group, representatives: rowCovers(group, this.#grid.columnWidth) } : group);
-    this.#grid.className = "wall";
+    const actions = this.#actions;
+    const gap = actions.inRows ? ROW_GAP_PX : GAP_PX;
+    const rows = (groups, width) => packed(groups.map((group) => rowSize(group, actions.collection, { width, gap })), { width, gap });
+    this.#grid.className = actions.inRows ? "wall rows" : "wall";
     this.#grid.configure({
-      ...CARDS,
+      role: "list",
       label: t("wall.groups"),
+      gap,
+      minColumn: (width) => (width < 600 ? 136 : 250),
+      rowHeight: cardHeight,
+      flow: actions.inRows ? rows : null,
       key: ({ key }) => key,
-      version: (group) => cardVersion(asShown(group), this.#actions) + route.place.theme, // which is in its link
+      version: (group) => cardVersion(group, actions),
       headings: (groups) => this.#headings(groups),
-      render: (group) => clusterCard(asShown(group), this.#actions),
-      mark: (card, { key }) => {
-        const selected = selection.kind === "group" && selection.has(key);
-        card.classList.toggle("selected", selected);
-        card.classList.toggle("has-selected", this.#touched.has(key));
-        card.querySelector(".tick").setAttribute("aria-checked", selected);
+      render: (group) => this.#fill(clusterCard(group, actions), group.key),
+      mark: (card, group) => {
+        updateCard(card, group, actions);
+        card.classList.toggle("has-selected", !actions.inRows && this.#touched.has(group.key));
       },
     });
   }
 
-  /** Events in the order of their dates are divided by year, and similar groups by theme. Short parts share a row. */
+  /** Give a row its photos. */
+  #fill(card, key) {
+    const photos = card?.querySelector(".photos");
+    if (photos) {
+      photos.items = this.#actions.idsOf(key);
+    }
+    return card;
+  }
+
+  /** Short parts share a row of cards. */
   #headings(groups) {
-    const { collection, order, theme } = this.#actions;
-    const byYear = collection.byEvent && order === "date";
-    const byTheme = order === "similar" && !theme && collection.themes.length > 0;
-    const nameOf = (group) => (byYear ? collection.dateOf(group).slice(0, 4) || t("timeline.undated")
-      : collection.themeOf(group) ?? t("wall.alone"));
-    const names = byYear || byTheme ? groups.map((group) => (group.pinned ? t("byEvent.pinned") : nameOf(group))) : [];
-    return names.flatMap((name, start) => (name === names[start - 1] ? []
-      : [{ start, height: HEADING_PX, inline: true, render: () => element("div", { className: "grid-heading" }, name) }]));
+    const names = groups.map((group) => this.#actions.headingOf(group));
+    return names.flatMap((name, start) => (!name || name === names[start - 1] ? []
+      : [{ start, height: HEADING_PX, inline: true, render: () => this.#heading(name) }]));
+  }
+
+  /** For the mouse; the groups' actions offer the same to the keyboard. */
+  #heading(name) {
+    const actions = this.#actions;
+    const select = () => actions.selection.set("group", actions.groups.filter((group) => actions.headingOf(group) === name).map(({ key }) => key));
+    const isTheme = actions.collection.themes.some((theme) => theme.name === name);
+    return element("div", { className: "grid-heading", ...(isTheme && { "data-theme": name }) },
+      element("span", { className: "heading-name", title: t("edit.selectGroup", { title: name }), onclick: select }, name),
+      isTheme && element("span", { className: "icon-button heading-rename edits", title: t("themes.rename"),
+        onclick: () => actions.askRenameTheme(name) }, icon("pencil", 16)));
+  }
+
+  /** Scroll to a heading. */
+  reveal(name) {
+    const index = this.#grid.items.findIndex((group) => this.#actions.headingOf(group) === name);
+    if (index >= 0) {
+      this.#grid.focusItem(this.#grid.items[index].key);
+      this.#grid.scrollToOffset(this.#grid.layout.cellOf(index).top);
+    }
   }
 
   #acceptDrops() {
     const actions = this.#actions;
     dropOn(this.#grid, {
-      find: (target) => target.closest(".card"),
+      find: (target) => target.closest(".card, [data-theme]"),
       accepts: ({ dataset: { key } }, { kind, keys }) => (kind === "group" ? !keys.includes(key)
-        : keys.some((id) => actions.collection.clusterOf(id) !== key)),
-      drop: ({ dataset: { key } }, { kind, keys }) => (kind === "group"
-        ? actions.merge([key, ...keys]) : actions.move(keys, key)),
+        : key && keys.some((id) => actions.collection.clusterOf(id) !== key)),
+      drop: ({ dataset: { key, theme } }, { kind, keys }) => (theme ? actions.moveToTheme(keys, theme)
+        : kind === "group" ? actions.merge([key, ...keys]) : actions.move(keys, key)),
     });
     dropOn(this.#places[0].node, {
       find: () => this.#places[0].node,
-      accepts: (_, { kind, keys }) => kind === "image" && !actions.isInNamedTheme // They would leave the theme.
-        && keys.some((id) => actions.collection.clusterOf(id) !== null),
+      accepts: (_, { kind, keys }) => kind === "image" && keys.some((id) => actions.collection.clusterOf(id) !== null),
       drop: (_, { keys }) => actions.move(keys, ALONE),
     });
   }
@@ -176,16 +191,11 @@ export class ClusterWall extends HTMLElement {
       grid.classList.add("gliding");
       setTimeout(() => grid.classList.remove("gliding"), GLIDE_MS);
     }
-    const { showsThemes, isPending, inRows, collection } = this.#actions;
+    const { isPending, groups, collection } = this.#actions;
     this.#arrivals.hidden = !isPending;
     this.#arrivals.items = isPending ? collection.unclustered : [];
-    grid.hidden = showsThemes;
-    if (inRows !== grid.classList.contains("rows")) {
-      grid.classList.toggle("rows", inRows);
-      grid.configure(inRows ? ROWS : CARDS);
-    }
-    grid.items = showsThemes ? [] : this.#actions.groups;
-    this.themes.draw(showsThemes ? collection.themes : []);
+    grid.items = groups;
+    groups.forEach(({ key }) => this.#fill(grid.cell(key), key));
     this.#mark();
     for (const place of this.#places) {
       place.draw();
@@ -208,25 +218,16 @@ export class ClusterWall extends HTMLElement {
 
   /** Id of the photo that has the focus, or null. */
   get focusedImage() {
-    const grid = this.#places.map((place) => place.grid)
-      .find((one) => one.contains(document.activeElement));
-    return grid?.current ?? null;
+    return this.querySelector(".photo:focus")?.dataset.key ?? null;
   }
 
   /**
-   * Go to what leads to a theme, a group or one of the other places.
+   * Go to what leads to a group or one of the other places.
    * @returns {boolean} whether that is still there
    */
-  focusPlace({ theme, group }) {
+  focusPlace(group) {
     const place = this.#places.find((one) => one.key === group);
-    if (place) {
-      place.focus();
-    } else {
-      this.#grid.focusItem(group);
-      const { collection } = this.#actions;
-      const left = collection.cluster(group);
-      this.themes.grid.focusItem(theme ?? (left && collection.themeOf(left)));
-    }
+    place ? place.focus() : this.#grid.focusItem(group);
     return this.contains(document.activeElement);
   }
 }

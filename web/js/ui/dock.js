@@ -5,7 +5,7 @@ import { download } from "../export/download.js";
 import { ACTIONS, inViewOrder, performKey, targetOf, titleOf } from "./action-table.js";
 import { element } from "./element.js";
 import { openExport } from "./export-dialog.js";
-import { ExportProgress } from "./export-menu.js";
+import { ExportProgress } from "./export-progress.js";
 import { showPicture } from "./picture-dialog.js";
 import { SelectionBar } from "./selection-bar.js";
 import { listenForKeys, showShortcuts } from "./shortcuts.js";
@@ -49,18 +49,19 @@ export class Dock {
     listenForKeys(Object.fromEntries(keys.map(([key, act]) => [key, () => this.node.checkVisibility() && act()])), actions.signal);
   }
 
-  /** Preview an export, with a section for each group. @param {Target} target @param {"gallery"|"zip"} [kind] */
-  export(target, kind) {
-    const { actions, collection, ids, groups, shown } = target;
-    const contents = groups.length === 0 ? { ids: inViewOrder(ids, shown) }
-      : { groups, sections: groups.map((key) => ({ title: actions.titleOf(key), ids: actions.idsOf(key) })) };
-    return openExport({ collection, images: actions.images, progress: this.exports, kind, title: titleOf(target), ...contents });
+  /** Open the export dialog for photos or groups. Albums and searches are sent as galleries at first. @param {Target} target */
+  export(target) {
+    const { actions, place, ids, groups, shown } = target;
+    const contents = groups.length === 0 ? { ids: inViewOrder(ids, shown) } : { groups };
+    return openExport(actions, this.exports, { title: titleOf(target), ...contents, kind: place === "view" && groups.length === 0 ? "gallery" : "zip" });
   }
 
-  /** Save the files as a ZIP archive. @param {Target} target */
-  download(target) {
-    const { actions, collection, ids, groups } = target;
-    return this.exports.run("zip", collection, actions.images, { only: ids, groups, title: titleOf(target) });
+  /** The same for the selection, or else the open group, or else everything. */
+  exportShown() {
+    const actions = this.#actions;
+    const { selection, route: { place: { group } } } = actions;
+    return selection.size > 0 ? this.export(targetOf(actions, "selection", selection))
+      : openExport(actions, this.exports, group === null ? {} : { groups: [group], title: actions.titleOf(group) });
   }
 
   /** @param {string} id */

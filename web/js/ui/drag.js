@@ -4,7 +4,7 @@ const TYPE = "application/x-image-cluster-ai"; // so that files from outside are
 const SIDE = 88; // px of the picture below the pointer
 const STACK = 3; // pictures in it
 
-/** What is being dragged: `{kind: 'image'|'group'|'theme', keys}`; null at other times. */
+/** What is being dragged: `{kind: 'image'|'group', keys}`; null at other times. */
 let dragged = null;
 
 /** Sends `start` and `end`. */
@@ -69,12 +69,12 @@ function pile(pictures, count) {
 
 /**
  * Let the cells of a grid be dragged: the selection if the cell belongs to it, else the cell alone.
- * @param {HTMLElement} grid
- * @param {{kind: 'image'|'group'|'theme', selection: import("./selection.js").Selection}} how
+ * @param {import("./virtual-grid.js").VirtualGrid} grid
+ * @param {{kind: 'image'|'group', selection: import("./selection.js").Selection}} how
  */
 export function dragFrom(grid, { kind, selection }) {
   grid.addEventListener("dragstart", (event) => {
-    const cell = event.target.closest?.("[data-key]");
+    const cell = grid.cell(grid.keyAt(event.target));
     if (!cell) {
       return;
     }

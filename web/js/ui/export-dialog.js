@@ -1,29 +1,32 @@
 // SPDX-License-Identifier: Apache-2.0
-// Shows what an export will contain, and makes a gallery or a ZIP archive of the ticked images.
+// The one export dialog: it shows the folders or the photos that a file will have, and makes it.
 
+import { criterionName } from "../collection/criterion.js";
+import { OTHER_THEME } from "../collection/themes.js";
+import { DATASET_KINDS } from "../export/export.js";
+import { foldersOf } from "../export/folders.js";
 import { straysAmong } from "../export/strays.js";
 import { plural, t } from "../i18n.js";
 import { button, element } from "./element.js";
+import { datasetOptions } from "./export-datasets.js";
+import { icon } from "./icons.js";
 import { picture } from "./picture.js";
+import { ALONE } from "./route.js";
 import { openSheet, problemLine } from "./sheet.js";
 import { VirtualGrid } from "./virtual-grid.js";
 
-const KINDS = ["gallery", "folder", "zip"];
+const MAIN_KINDS = ["zip", "gallery", "csv"];
+const PHOTO_KINDS = ["zip", "gallery", "folder"]; // They hold the photos, which can be unticked.
 const MANY = 200; // With more images, the pictures of one file are too small for a large screen.
+const FOLDER_PX = 48;
 
 /**
- * @typedef {object} ExportContext
- * @property {any} collection a saved collection (kept-collection.js) or a one-off result
- * @property {import("./export-menu.js").ExportProgress} progress the bar in the view's dock
- * @property {any} [images] the collection's image store; a saved collection has its own
+ * What to export; without `ids` and `groups`, all that the collection shows.
+ * @typedef {object} Scope
  * @property {string} [title] of the gallery and the file, which the user can change
- * @property {string[]} [ids] the images, in order
- * @property {import("../export/gallery.js").Section[]} [sections] instead of `ids`: several lists with headings.
- *   Their `ids` are read again once the images' details are loaded, so a getter can sort them by date.
+ * @property {string[]} [ids] the images, in order. With a title, an archive has them in one folder of that name.
+ * @property {string[]} [groups] the keys of whole groups: an archive then has their folders and videos
  * @property {"gallery"|"zip"} [kind] what is chosen at first
- * @property {string[]} [groups] for whole groups, their keys: an archive then has their folders and videos.
- *   Otherwise an archive with a title has one folder of that name.
- * @property {boolean} [isWhole] the images are all that the collection shows
  */
 
 /** @type {(properties: object) => HTMLInputElement} */
@@ -54,96 +57,197 @@ export function tickGrid(images, leftOut, onChange) {
   return grid;
 }
 
-/**
- * Preview and export any titled, ordered list of images: a group, event, album, person or selection.
- * For example: `openExport({ collection, progress, title: album.name, ids: album.images.map(String) })`.
- * @param {ExportContext} context
- */
-export async function openExport({ collection, progress, images = collection.images, title = "", ids = [],
-  sections = [{ title, ids }], kind = "gallery", groups, isWhole = false }) {
-  const listAll = () => sections.flatMap((section) => section.ids);
-  let all = listAll();
-  /** @type {Set<string>} */
-  const leftOut = new Set();
-  /** @type {string[]} */
-  let strays = [];
-  /** @type {{shots: string[][], twins: Set<string>}} */
-  let known = { shots: [], twins: new Set() };
-  const ticked = () => all.filter((id) => !leftOut.has(id));
+/** The folders of an archive, each with a photo and its count. @param {any} images */
+function folderList(images) {
+  const grid = new VirtualGrid();
+  grid.configure({ minColumn: 210, gap: 4, rowHeight: () => FOLDER_PX, label: t("export.kind.zip"), key: ({ name }) => name,
+    version: ({ ids }) => ids.length,
+    render: ({ name, ids }) => element("div", { className: "export-folder", title: name }, picture(images.get(ids[0])),
+      element("span", { className: "move-words" }, element("span", { className: "move-title" }, icon("folder", 16), name),
+        element("span", { className: "hint" }, plural("wall.photos", ids.length)))) });
+  return grid;
+}
 
-  const name = input({ className: "input", type: "text", id: "export-title", value: title, autocomplete: "off",
-    placeholder: t("export.untitled") });
-  const first = kind === "gallery" && all.length > MANY ? "folder" : kind;
-  const kinds = KINDS.map((value) => input({ type: "radio", name: "kind", value, checked: value === first, onchange: draw }));
-  const chosen = () => kinds.find(({ checked }) => checked)?.value ?? first;
-  const showsNames = input({ type: "checkbox" });
-  const namesLine = element("label", { className: "check" }, showsNames, t("export.showNames"));
-  const isOneFolder = Boolean(title) && !groups;
-  const isNumbered = input({ type: "checkbox" });
-  const numbersLine = element("label", { className: "check" }, isNumbered, t("export.numbered"));
-  const warning = element("p", { className: "notice warn", role: "status", hidden: true });
-  const about = element("p", { className: "hint" });
-  const count = element("span", { className: "export-count", role: "status" });
-  const submit = button("button primary", t("edit.export"), null, { type: "submit", disabled: true });
-  const grid = tickGrid(images, leftOut, draw);
-  const problem = problemLine();
+/**
+ * A section for each group. Their `ids` are read again once the images' details are loaded, which sorts events by date.
+ * @param {import("./actions.js").Actions} actions @param {string[]} keys @returns {import("../export/gallery.js").Section[]}
+ */
+const sectionsOf = (actions, keys) => keys.map((key) => ({
+  title: key === ALONE ? OTHER_THEME[actions.collection.language] : actions.titleOf(key),
+  get ids() {
+    return actions.collection.cluster(key)?.hidden && !actions.collection.showsHidden ? [] : actions.idsOf(key) ?? [];
+  },
+}));
+
+class ExportDialog {
+  #collection;
+  #images;
+  #progress;
+  #scope;
+  #sections;
+  /** @type {Set<string>} */
+  #leftOut = new Set();
+  /** @type {string[]} */
+  #strays = [];
+  /** @type {{shots: string[][], twins: Set<string>}} */
+  #known = { shots: [], twins: new Set() };
+  #draws = 0;
+  #isLoaded = false;
+  #name = input({ className: "input", type: "text", id: "export-title", autocomplete: "off", placeholder: t("export.untitled"),
+    oninput: () => this.#draw() });
+  #nameLine = element("div", { className: "field" }, element("label", { htmlFor: this.#name.id }, t("export.title")), this.#name);
+  #showsNames = input({ type: "checkbox" });
+  #isNumbered = input({ type: "checkbox", onchange: () => this.#draw() });
+  #namesLine = element("label", { className: "check" }, this.#showsNames, t("export.showNames"));
+  #warning = element("p", { className: "notice warn", role: "status", hidden: true });
+  #about = element("p", { className: "hint" });
+  #count = element("span", { className: "export-count", role: "status" });
+  #submit = button("button primary", [icon("download", 18), t("edit.download")], null, { type: "submit", disabled: true });
+  #problem = problemLine();
+  #numbersLine;
+  #folders;
+  #grid;
+  #photos;
+  #dataset;
+  #form;
+  #dialog;
+
+  /** @param {import("./actions.js").Actions} actions @param {import("./export-progress.js").ExportProgress} progress @param {Scope} scope */
+  constructor(actions, progress, scope) {
+    const { collection, images } = actions;
+    const { title = "", ids, groups = ids ? undefined : [...collection.clusters.map((/** @type {{key: string}} */ { key }) => key), ALONE] } = scope;
+    const isWhole = !ids && !scope.groups;
+    this.#collection = collection;
+    this.#images = images;
+    this.#progress = progress;
+    this.#scope = { isWhole, isOneFolder: Boolean(title && ids), title,
+      groups: groups && isWhole ? [...groups, "null"] : groups }; // The videos that fit no event have the group null.
+    this.#sections = groups ? sectionsOf(actions, groups) : [{ title, ids: ids ?? [] }];
+    this.#name.value = title || (isWhole && collection.name) || "";
+    this.#numbersLine = element("label", { className: "check" }, this.#isNumbered,
+      t(this.#scope.isOneFolder ? "export.numbered" : collection.byEvent ? "export.datedFolders" : "export.numberedFolders"));
+    this.#folders = folderList(images);
+    this.#grid = tickGrid(images, this.#leftOut, () => this.#draw());
+    this.#photos = /** @type {HTMLDetailsElement} */ (element("details", { className: "export-photos" },
+      element("summary", {}, t("export.choosePhotos")), element("div", { className: "export-tiles" }, this.#grid)));
+    this.#dataset = datasetOptions(collection, (kind) => this.#run(kind));
+    this.#form = /** @type {HTMLFormElement} */ (element("form", { onsubmit: (/** @type {Event} */ event) => {
+      event.preventDefault();
+      this.#run(this.#kind);
+    } }, this.#kinds(scope.kind ?? "zip"), this.#about, this.#nameLine,
+    element("div", { className: "export-folders", tabIndex: 0, role: "group", "aria-label": t("export.kind.zip") }, this.#folders),
+    this.#warning, this.#problem.node, this.#photos, this.#namesLine, this.#numbersLine, this.#dataset.node,
+    element("div", { className: "sheet-buttons" }, this.#count, this.#submit)));
+    const by = isWhole && collection.grouping ? criterionName(collection.grouping.settings) : title;
+    this.#dialog = openSheet(by ? t("export.of", { title: by }) : t("edit.export"), [this.#form], { className: "export" });
+    this.#draw();
+    this.#problem.attempt(() => this.#load());
+  }
+
+  /** @param {string} wanted */
+  #kinds(wanted) {
+    const { canReview, address, byEvent } = this.#collection;
+    const { isWhole } = this.#scope;
+    const gallery = this.#all.length > MANY ? "folder" : "gallery";
+    const main = MAIN_KINDS.map((kind) => (kind === "gallery" ? gallery : kind));
+    const more = [gallery === "gallery" ? "folder" : "gallery", "json", ...(isWhole && canReview ? ["classifier"] : []),
+      ...(isWhole && address && !byEvent ? DATASET_KINDS : [])];
+    const onchange = () => {
+      this.#photos.open ||= this.#kind !== "zip";
+      this.#draw();
+    };
+    const radios = (/** @type {string[]} */ kinds) => element("div", { className: "export-kinds" }, ...kinds.map((value) =>
+      element("label", { className: "check" },
+        input({ type: "radio", name: "kind", value, checked: value === (wanted === "gallery" ? gallery : wanted), onchange }), t(`export.kind.${value}`))));
+    return element("div", { role: "radiogroup", "aria-label": t("export.as") }, radios(main),
+      element("details", { className: "export-more" }, element("summary", {}, t("export.more")), radios(more)));
+  }
+
+  /** @returns {string} */
+  get #kind() {
+    return this.#form.kind.value;
+  }
+
+  get #all() {
+    return this.#sections.flatMap((section) => section.ids);
+  }
+
+  get #ticked() {
+    return PHOTO_KINDS.includes(this.#kind) ? this.#all.filter((id) => !this.#leftOut.has(id)) : this.#all;
+  }
 
   /** The ticked images that a gallery leaves out for a better file of the same shot. */
-  function repeats() {
-    const left = new Set(chosen() === "zip" ? [] : ticked());
-    return new Set(known.shots.flatMap((shot) => shot.filter((id) => left.has(id)).slice(1)));
+  get #repeats() {
+    const left = new Set(["gallery", "folder"].includes(this.#kind) ? this.#ticked : []);
+    return new Set(this.#known.shots.flatMap((shot) => shot.filter((id) => left.has(id)).slice(1)));
   }
 
-  function draw() {
-    const left = ticked();
-    const nClips = chosen() === "gallery" ? left.filter((id) => images.get(id)?.duration).length : 0;
-    warning.textContent = sentences({ strays: strays.filter((id) => leftOut.has(id)).length,
-      twins: [...leftOut].filter((id) => known.twins.has(id)).length });
-    warning.hidden = !warning.textContent;
-    about.textContent = `${t(`export.about.${chosen()}`)} ${sentences({ stills: nClips, repeats: repeats().size })}`;
-    numbersLine.hidden = chosen() !== "zip" || !isOneFolder;
-    count.textContent = plural("export.ticked", all.length, { ticked: left.length });
-    namesLine.hidden = chosen() === "zip";
-    submit.toggleAttribute("disabled", left.length === 0 || grid.items.length === 0);
-  }
-
-  /** @param {Event} event */
-  function onsubmit(event) {
-    event.preventDefault();
-    dialog.close();
-    const given = name.value.trim();
-    const dropped = new Set([...leftOut, ...repeats()]);
-    progress.run(chosen(), collection, images, {
-      title: given || (chosen() === "zip" ? undefined : t("export.untitled")),
-      only: isWhole && leftOut.size === 0 ? undefined : ticked(),
-      groups,
-      folder: isOneFolder ? given || title : undefined,
-      isNumbered: isNumbered.checked,
-      sections: sections.map((section) => ({ ...section, ids: section.ids.filter((id) => !dropped.has(id)) }))
-        .filter((section) => section.ids.length > 0),
-      showsNames: showsNames.checked,
-    });
-  }
-
-  const dialog = openSheet(t("edit.export"), [element("form", { onsubmit },
-    element("div", { className: "field" }, element("label", { htmlFor: name.id }, t("export.title")), name),
-    warning, problem.node,
-    element("div", { className: "export-tiles" }, grid),
-    element("div", { className: "export-kinds", role: "radiogroup", "aria-label": t("export.as") },
-      ...kinds.map((radio) => element("label", { className: "check" }, radio, t(`export.kind.${radio.value}`)))),
-    about, namesLine, numbersLine,
-    element("div", { className: "sheet-buttons" }, count, submit))], { className: "export" });
-  draw();
-
-  await problem.attempt(async () => {
-    await (all.length > MANY ? collection.complete?.() : collection.loadImages?.(all));
-    known = await collection.shots?.() ?? known;
-    all = listAll();
+  async #load() {
+    const [collection, images] = [this.#collection, this.#images];
+    await (this.#all.length > MANY ? collection.complete?.() : collection.loadImages?.(this.#all));
+    this.#known = await collection.shots?.() ?? this.#known;
     const listed = (/** @type {string} */ id) => ({ id, path: images.get(id)?.path ?? id,
       tags: images.get(id)?.record?.tags ?? collection.image(id)?.tags?.map((/** @type {{name: string}} */ tag) => tag.name) ?? [] });
-    strays = straysAmong(sections.map((section) => section.ids.map(listed))).map(({ id }) => id);
-    [...strays, ...all.filter((id) => known.twins.has(id))].forEach((id) => leftOut.add(id));
-    grid.items = [...leftOut, ...ticked()]; // The unticked come first, right below the sentence about them.
-    draw();
-  });
+    this.#strays = straysAmong(this.#sections.map((section) => section.ids.map(listed))).map(({ id }) => id);
+    [...this.#strays, ...this.#all.filter((id) => this.#known.twins.has(id))].forEach((id) => this.#leftOut.add(id));
+    this.#photos.open ||= this.#leftOut.size > 0 || this.#kind !== "zip" || this.#sections.length === 1;
+    this.#grid.items = [...new Set([...this.#leftOut, ...this.#all])]; // The unticked come first, right below the sentence about them.
+    this.#isLoaded = true;
+    this.#draw();
+  }
+
+  #draw() {
+    const [kind, ticked, leftOut] = [this.#kind, this.#ticked, this.#leftOut];
+    const [isZip, hasPhotos, isDataset] = [kind === "zip", PHOTO_KINDS.includes(kind), DATASET_KINDS.includes(kind)];
+    const nClips = kind === "gallery" ? ticked.filter((id) => this.#images.get(id)?.duration).length : 0;
+    this.#warning.textContent = sentences({ strays: this.#strays.filter((id) => leftOut.has(id)).length,
+      twins: [...leftOut].filter((id) => this.#known.twins.has(id)).length });
+    this.#warning.hidden = !hasPhotos || !this.#warning.textContent;
+    this.#about.textContent = `${t(`export.about.${kind}`)} ${sentences({ stills: nClips, repeats: this.#repeats.size })}`;
+    this.#nameLine.hidden = isZip ? !this.#scope.isOneFolder : !hasPhotos;
+    this.#numbersLine.hidden = /** @type {HTMLElement} */ (this.#folders.parentElement).hidden = !isZip;
+    this.#namesLine.hidden = isZip || !hasPhotos;
+    this.#photos.hidden = !hasPhotos;
+    this.#dataset.node.hidden = !isDataset;
+    this.#count.textContent = plural("export.ticked", this.#all.length, { ticked: ticked.length });
+    this.#submit.toggleAttribute("disabled", ticked.length === 0 || !this.#isLoaded);
+    if (isDataset) {
+      this.#dataset.prepare();
+    }
+    if (isZip) {
+      this.#drawFolders(ticked).catch(() => {}); // The export itself reports what the server refuses.
+    }
+  }
+
+  /** What the functions of export/ need to name the folders. */
+  get #naming() {
+    const { isOneFolder, title } = this.#scope;
+    return { folder: isOneFolder ? this.#name.value.trim() || title : undefined, isNumbered: this.#isNumbered.checked };
+  }
+
+  /** @param {string[]} ids */
+  async #drawFolders(ids) {
+    const turn = ++this.#draws;
+    const folders = await foldersOf(this.#collection, ids, this.#naming);
+    if (turn === this.#draws) {
+      this.#folders.items = folders;
+    }
+  }
+
+  /** @param {string} kind */
+  #run(kind) {
+    const { isWhole, groups } = this.#scope;
+    const ticked = this.#ticked;
+    const dropped = new Set([...this.#leftOut, ...this.#repeats]);
+    this.#dialog.close();
+    this.#progress.run(kind, this.#collection, this.#images, { ...this.#naming, groups, dataset: this.#dataset.options,
+      title: this.#name.value.trim() || (["gallery", "folder"].includes(kind) ? t("export.untitled") : undefined),
+      only: isWhole && ticked.length === this.#all.length ? undefined : ticked,
+      sections: this.#sections.map((section) => ({ ...section, ids: section.ids.filter((id) => !dropped.has(id)) }))
+        .filter((section) => section.ids.length > 0),
+      showsNames: this.#showsNames.checked });
+  }
 }
+
+/** @type {(actions: import("./actions.js").Actions, progress: import("./export-progress.js").ExportProgress, scope: Scope) => unknown} */
+export const openExport = (actions, progress, scope) => new ExportDialog(actions, progress, scope);

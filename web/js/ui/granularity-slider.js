@@ -2,12 +2,11 @@
 
 import { plural, t } from "../i18n.js";
 import { button, element } from "./element.js";
+import { icon } from "./icons.js";
 
 export class GranularitySlider extends HTMLElement {
   #collection;
   #range;
-  #words = element("output", { className: "granularity-count" });
-  #suggested = element("span", { className: "hint" }, t("wall.suggested"));
   #back;
   #stops = []; // level indices, by position
   #frame = 0;
@@ -20,7 +19,6 @@ export class GranularitySlider extends HTMLElement {
     const first = collection.byEvent ? collection.chosenLevelIndex : 0; // nothing is coarser than a trip
     this.#range = element("input", { type: "range", id: "granularity", min: first, step: 1,
       "aria-label": t(collection.byEvent ? "byEvent.granularity" : "wall.granularity") });
-    this.#words.htmlFor = "granularity";
     this.#range.addEventListener("input", () => {
       this.#frame ||= requestAnimationFrame(() => this.#apply());
     });
@@ -28,8 +26,8 @@ export class GranularitySlider extends HTMLElement {
       this.#apply();
       this.#continued = false;
     });
-    this.#back = button("granularity-back", t("wall.suggestedBack"),
-      () => collection.setLevel(collection.chosenLevelIndex));
+    this.#back = button("icon-button granularity-back", icon("refresh", 16), () => collection.setLevel(collection.chosenLevelIndex),
+      { "aria-label": t("wall.suggestedBack"), title: t("wall.suggestedBack") });
   }
 
   connectedCallback() {
@@ -49,8 +47,7 @@ export class GranularitySlider extends HTMLElement {
         ...["byEvent.trips", hasDaysLevel && "byEvent.days", "byEvent.moments"]
           .map((words) => element("span", {}, words && t(words)))));
     }
-    this.append(element("span", { className: "granularity-words" }, this.#words, this.#suggested,
-      this.#back), ...(byEvent ? [track] : [end("wall.coarse"), track, end("wall.fine")]));
+    this.append(...(byEvent ? [track] : [end("wall.coarse"), track, end("wall.fine")]), this.#back);
     this.draw();
   }
 
@@ -67,9 +64,8 @@ export class GranularitySlider extends HTMLElement {
   /** Write what the collection says now. */
   draw() {
     const { levelIndex, chosenLevelIndex, finestLevelIndex, skippedLevels, clusters, byEvent } = this.#collection;
-    const words = plural(byEvent ? "byEvent.count" : "wall.groupCount", clusters.length);
+    const words = plural("wall.groupCount", clusters.length);
     const suggested = levelIndex === chosenLevelIndex;
-    this.#suggested.hidden = !suggested || this.#collection.rearranged;
     this.#stops = Array.from({ length: finestLevelIndex + 1 }, (_, level) => level)
       .filter((level) => byEvent || level === levelIndex || !skippedLevels?.has(level));
     const last = this.#stops.length - 1;
@@ -77,12 +73,11 @@ export class GranularitySlider extends HTMLElement {
     this.#range.value = this.#stops.indexOf(levelIndex);
     this.style.setProperty("--mark", byEvent ? 0 : this.#stops.indexOf(chosenLevelIndex) / Math.max(1, last));
     this.#range.setAttribute("aria-valuetext",
-      this.#suggested.hidden ? words : `${words}, ${t("wall.suggested")}`);
-    this.#words.value = words;
+      !suggested || this.#collection.rearranged ? words : `${words}, ${t("wall.suggested")}`);
     if (suggested && document.activeElement === this.#back) {
       this.#range.focus();
     }
-    this.#back.hidden = suggested;
+    this.#back.style.visibility = suggested ? "hidden" : ""; // It keeps its room, so that the track stays as it is.
   }
 }
 

@@ -1,134 +1,102 @@
 // SPDX-License-Identifier: Apache-2.0
-// The menu "Group by" above the groups, and the field for one's own categories.
+// The switch above the groups: Subject, Trips, People, Mine and More. A one-off result has it as one menu.
 
-import { aspects, criterionName, criterionOf, isByCategory, pick } from "../collection/criterion.js";
+import { aspects, criterionName, criterionOf, isOwn } from "../collection/criterion.js";
 import { t } from "../i18n.js";
 import { button, element } from "./element.js";
 import { icon } from "./icons.js";
-import { menuOf } from "./menu.js";
+import { menuOf, radioItem } from "./menu.js";
+import { askMyGroups } from "./my-groups.js";
 
 /**
  * @typedef {import("../collection/criterion.js").Settings} Settings
  * @typedef {object} Groupings
- * @property {() => Settings} shown
- * @property {() => Settings[]} existing groupings that are already computed
+ * @property {Settings} shown
+ * @property {Settings[]} existing groupings that are already computed
+ * @property {Settings} [mine] the user's own
  * @property {boolean} canAdd
- * @property {boolean} hasDates
- * @property {(wanted: Settings, isEdit: boolean) => Promise<void>} choose rejects if the server refuses.
- *   `isEdit`: the names replace those of the grouping that is shown
- * @property {() => Settings} [classes] those that make classes of the groups that are shown
- * @property {() => string|false} [review] the address of their review, if they have one
+ * @property {(wanted: Settings) => Promise<void>} choose rejects if the server refuses
+ * @property {import("./my-groups.js").Starts} starts
+ * @property {string|false} [people] the address of the people, if this user may see them
+ * @typedef {{text: string, isOn: boolean, act: () => unknown}} Entry
  */
+
+/**
+ * @param {import("../collection/kept-collection.js").KeptCollection} collection
+ * @param {() => unknown} [then] called once another grouping is shown
+ * @returns {Groupings}
+ */
+export function groupingsOf(collection, then = () => {}) {
+  const { grouping, groupings, mine, foundGrouping: found, address, role, hasPeople, isReadOnly } = collection;
+  return {
+    shown: grouping.settings,
+    existing: groupings.map(({ settings }) => settings),
+    mine: mine?.settings,
+    canAdd: !isReadOnly,
+    choose: (wanted) => collection.showBy(wanted).then(() => void then()),
+    starts: { found: found?.settings, keepsConfirmed: true, hasFolders: async () => (await collection.folderLabels()).labels > 1,
+      start: (how) => collection.startMine(how).then(() => void then()) },
+    people: (role === "owner" || hasPeople) && `#${address}/people`,
+  };
+}
 
 export class GroupBy {
   #groupings;
-  #isEdit;
-  #opener;
-  #menu;
-  #field = /** @type {HTMLTextAreaElement} */ (element("textarea", { className: "input", id: "own-categories", rows: 1,
-    required: true, enterKeyHint: "go", autocapitalize: "off", placeholder: t("groupBy.example"),
-    "aria-describedby": "own-categories-problem own-categories-hint" }));
-  #submit = /** @type {HTMLButtonElement} */ (button("button primary", t("groupBy.sort"), null, { type: "submit" }));
-  #problem = element("p", { className: "problem", id: "own-categories-problem", role: "alert", hidden: true });
-  #form = /** @type {HTMLFormElement} */ (element("form", { className: "field" },
-    element("label", { htmlFor: this.#field.id }, t("groupBy.names")), this.#field, this.#submit,
-    element("p", { className: "hint", id: "own-categories-hint" }, t("groupBy.hint"))));
+  #isPeople;
+  #problem = element("p", { className: "problem", role: "alert", hidden: true });
 
-  /** @param {Groupings} groupings */
-  constructor(groupings) {
-    const shown = groupings.shown();
+  /** @param {Groupings} groupings @param {{isMenu?: boolean, isPeople?: boolean}} [how] isPeople: the people are shown */
+  constructor(groupings, { isMenu = false, isPeople = false } = {}) {
     this.#groupings = groupings;
-    this.#isEdit = Boolean(shown.into);
-    this.#opener = /** @type {HTMLButtonElement} */ (button("button", [element("span", {}, t("groupBy.title")), " ",
-      element("b", {}, criterionName(shown)), icon("right", 16)], null));
-    this.#menu = menuOf(this.#opener, { id: "group-by-menu", label: t("groupBy.title"), items: () => this.#items() });
-    this.#field.value = shown.into ?? "";
-    this.#form.hidden = !shown.into || !groupings.canAdd;
-    this.#listen();
-    this.node = element("div", { className: "group-by" }, this.#opener, this.#menu);
-    const href = groupings.review?.();
-    this.categories = element("div", { className: "own-categories" }, this.#form, this.#problem,
-      href && element("p", { className: "hint review-offer edits" },
-        element("a", { className: "button small primary", href }, t("review.title")), t("review.followedWhy")));
+    this.#isPeople = isPeople;
+    const buttons = isMenu ? [] : this.#main.map(({ text, isOn, act }) => button("", text, act, { "aria-pressed": isOn }));
+    const entries = () => [...(isMenu ? this.#main : []), ...this.#more];
+    const current = entries().find(({ isOn }) => isOn)?.text;
+    const opener = /** @type {HTMLButtonElement} */ (button(isMenu ? "button" : "", [isMenu && `${t("groupBy.title")} `,
+      element("b", {}, current ?? t("groupBy.more")), icon("right", 14)], null,
+    { hidden: !isMenu && this.#more.length === 0 && !groupings.canAdd, ...(current && { "aria-current": true }) }));
+    this.node = element("div", { className: "group-by", role: "group", "aria-label": t("groupBy.title") },
+      element("div", { className: isMenu ? "" : "switch" }, ...buttons, opener), this.#problem,
+      menuOf(opener, { id: "group-by-menu", label: t("groupBy.title"), items: () => entries().map(({ text, isOn, act }) => radioItem(text, isOn, act)) }));
   }
 
   get hasFocus() {
-    return [this.node, this.categories].some((part) => part.contains(document.activeElement));
+    return this.node.contains(document.activeElement);
   }
 
   focus() {
-    this.#opener.focus();
+    /** @type {HTMLElement|null} */ (this.node.querySelector("[aria-pressed=true], [aria-current]"))?.focus();
   }
 
-  #listen() {
-    this.#field.addEventListener("input", () => this.#showProblem(""));
-    this.#field.addEventListener("keydown", (event) => {
-      if (event.key === "Enter" && !event.shiftKey && !event.isComposing) {
-        event.preventDefault();
-        this.#submit.click();
-      }
-    });
-    this.#form.addEventListener("submit", (event) => {
-      event.preventDefault();
-      const into = this.#field.value = this.#field.value.trim();
-      if (this.#form.reportValidity()) {
-        this.#choose({ ...(this.#isEdit && pick(this.#groupings.shown(), ["by"])), into }, this.#isEdit);
-      }
-    });
+  /** Nothing for a grouping that this user would have to add, and may not. @param {Settings} settings @returns {Entry[]} */
+  #entryOf(settings, text = criterionName(settings)) {
+    const { shown, existing, canAdd } = this.#groupings;
+    const isSame = (/** @type {Settings} */ other) => criterionOf(other) === criterionOf(settings);
+    const isOn = !this.#isPeople && isSame(shown);
+    return canAdd || existing.some(isSame) ? [{ text, isOn, act: () => isOn || this.#choose(settings) }] : [];
   }
 
-  #items() {
-    const { shown, existing, canAdd, hasDates } = this.#groupings;
-    const nested = aspects.includes("colour") ? ["subject,colour"] : [];
-    /** @type {Settings[]} */
-    const offered = [{}, ...(hasDates ? [{ strategy: "events" }] : []), ...[...aspects, ...nested].map((by) => ({ by }))];
-    const choices = new Map([...(canAdd ? offered : []), ...existing()].map((one) => [criterionOf(one), one]));
-    const items = [...choices].map(([criterion, settings]) =>
-      this.#item(criterionName(settings), "check", () => this.#choose(settings, false),
-        { role: "menuitemradio", "aria-checked": criterion === criterionOf(shown()) }));
-    const classes = !isByCategory(shown()) && this.#groupings.classes?.();
-    if (canAdd) {
-      items.push(this.#item(t("groupBy.own"), "add", () => this.#askForNames(), { role: "menuitem" }));
-    }
-    if (canAdd && classes && !choices.has(criterionOf(classes))) {
-      items.push(this.#item(t("review.use"), "add", () => this.#choose(classes, false), { role: "menuitem" }));
-    }
-    return items;
+  /** @returns {Entry[]} */
+  get #main() {
+    const { mine, canAdd, people, starts } = this.#groupings;
+    return [...this.#entryOf({}), ...this.#entryOf({ strategy: "events" }),
+      ...(people ? [{ text: t("people.title"), isOn: this.#isPeople, act: () => location.assign(people) }] : []),
+      ...(mine ? this.#entryOf(mine, t("mine.short")) : canAdd ? [{ text: t("mine.short"), isOn: false, act: () => askMyGroups(starts) }] : [])];
   }
 
-  /** @param {string} text @param {"check"|"add"} sign @param {() => unknown} act @param {object} properties */
-  #item(text, sign, act, properties) {
-    return button("menu-item", [icon(sign, 18), element("span", { className: "menu-title" }, text)], () => {
-      this.#menu.hidePopover();
-      act();
-    }, { tabIndex: -1, ...properties });
+  /** The aspects, and whatever else exists, such as earlier groups of the user's own. */
+  get #more() {
+    const { existing, mine = {} } = this.#groupings;
+    const offered = [...aspects, ...(aspects.includes("colour") ? ["subject,colour"] : [])].map((by) => ({ by }));
+    const others = new Map([...offered, ...existing].map((one) => [criterionOf(one), /** @type {Settings} */ (one)]));
+    [{}, { strategy: "events" }, mine].forEach((one) => others.delete(criterionOf(/** @type {Settings} */ (one))));
+    let number = 0;
+    return [...others.values()].flatMap((one) => this.#entryOf(one, isOwn(one) ? t("mine.earlier", { number: ++number }) : undefined));
   }
 
-  #askForNames() {
-    this.#isEdit = this.#form.hidden = false;
-    this.#field.value = "";
-    this.#showProblem("");
-    this.#field.focus();
-  }
-
-  /** @param {Settings} wanted @param {boolean} isEdit */
-  async #choose(wanted, isEdit) {
-    this.#showProblem("");
-    if (criterionOf(wanted) === criterionOf(this.#groupings.shown())) {
-      return;
-    }
-    try {
-      await this.#groupings.choose(wanted, isEdit);
-    } catch (error) {
-      this.#showProblem(/** @type {Error} */ (error).message);
-      (wanted.into ? this.#field : this.#opener).focus();
-    }
-  }
-
-  /** @param {string} problem "" if there is none */
-  #showProblem(problem) {
-    this.#problem.textContent = problem;
-    this.#problem.hidden = !problem;
-    this.#field.setAttribute("aria-invalid", String(Boolean(problem)));
+  /** @param {Settings} wanted */
+  async #choose(wanted) {
+    this.#problem.hidden = true;
+    await this.#groupings.choose(wanted).catch(({ message }) => Object.assign(this.#problem, { textContent: message, hidden: false }));
   }
 }

@@ -1,4 +1,4 @@
-// <ic-chooser>: choose images, see them at once, hear of limits, start.
+// <ic-chooser>: choose images, which starts the work unless a limit or the user's setting holds it.
 
 import { formatSize, plural, t } from "../i18n.js";
 import { acceptedTypes, setFileTypes } from "../images/file-types.js";
@@ -42,10 +42,12 @@ export class ImageChooser extends HTMLElement {
   #chosen = element("section",
     { className: "chosen", hidden: true, "aria-labelledby": "chosen-title" },
     element("div", { className: "bar" }, this.#title, this.#clear, this.#start),
-    this.#options.node, this.#grid);
+    this.#grid);
 
   connectedCallback() {
     this.append(this.#chosen);
+    this.#options.node.open = true;
+    document.querySelector(".settings .one-off").append(this.#options.node);
     listenForFiles(this.#find(".drop"), {
       isOpen: () => !this.hidden && !document.querySelector("dialog[open]"),
       onFiles: (found) => this.take(found),
@@ -87,6 +89,11 @@ export class ImageChooser extends HTMLElement {
     return { options: this.#options.fields, originals: this.#options.originals };
   }
 
+  /** Whether a limit of the server stands in the way. */
+  get isBlocked() {
+    return this.#limitNotices.blocked !== null;
+  }
+
   /** Put the focus where the user goes on. */
   focus() {
     (this.#store.size > 0 ? this.#start : this.#find(".choose-files")).focus();
@@ -101,6 +108,7 @@ export class ImageChooser extends HTMLElement {
   /** Add files as drop-area.js gives them. */
   async take(found) {
     const slow = setTimeout(() => this.#setBusy(true), SLOW_MS);
+    const before = this.#store.size;
     try {
       const { files, unreadable } = await found;
       const { images, others } = await sortOut(files);
@@ -115,7 +123,9 @@ export class ImageChooser extends HTMLElement {
     }
     clearTimeout(slow);
     this.#setBusy(false);
-    this.dispatchEvent(new Event("chosen"));
+    if (this.#store.size > before) {
+      this.dispatchEvent(new Event("chosen"));
+    }
   }
 
   /** Thousands at once would hold up the page. @returns {Promise<object[]>} those rejected */
@@ -188,7 +198,7 @@ export class ImageChooser extends HTMLElement {
     const limit = this.#limits?.max_images;
     const count = this.#store.size;
     const near = limit && count > limit / 2; // no talk of limits that are far away
-    return { images: plural(near ? "choose.countOf" : "choose.count", count, { limit }),
+    return { images: plural(near ? "choose.countOf" : "wall.photos", count, { limit }),
       size: formatSize(this.#store.bytes) };
   }
 
@@ -233,7 +243,7 @@ export class ImageChooser extends HTMLElement {
 
   #remove(image) {
     this.#store.remove(image.id);
-    say(t("choose.removed", { name: image.path, images: plural("choose.count", this.#store.size) }));
+    say(t("choose.removed", { name: image.path, images: plural("wall.photos", this.#store.size) }));
   }
 
   /** What took minutes to collect must not be lost by one press. */

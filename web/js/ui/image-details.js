@@ -52,9 +52,7 @@ function groupPart(actions, id, known) {
   } else if (isWhereItWas(collection, id, known.cluster)) {
     lines.push(element("p", { className: "hint" },
       t("lightbox.belongs", { share: percent(known.probability) })));
-    const unusual = known.outlier_score >= UNUSUAL_SCORE ? "lightbox.unusual" : "lightbox.usual";
-    lines.push(element("p", { className: "hint" },
-      t(unusual, { share: percent(known.outlier_score) })));
+    lines.push(element("p", { className: "hint" }, t(known.outlier_score >= UNUSUAL_SCORE ? "lightbox.unusual" : "lightbox.usual")));
   } else {
     lines.push(element("p", { className: "hint" }, t("lightbox.placedByYou")));
   }

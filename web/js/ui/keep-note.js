@@ -14,5 +14,5 @@ import { button, element } from "./element.js";
 export function keepNote({ copies, keep, forget }) {
   return element("p", { className: "keep" }, t(forget ? "last.where" : "kept.offer"),
     forget && button("button quiet small", t("last.discard"), forget),
-    keep && copies > 0 && button("button small", plural("last.copies", copies), () => keep("/duplicates")));
+    keep && copies > 0 && button("button small", plural("last.copies", copies), () => keep("/clean-up")));
 }

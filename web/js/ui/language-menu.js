@@ -1,4 +1,4 @@
-// <ic-language>: the menu of languages at the foot of the page.
+// <ic-language>: the menu of languages in Settings.
 
 import { LANGUAGES, language, setLanguage, t } from "../i18n.js";
 import { element } from "./element.js";

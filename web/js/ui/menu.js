@@ -48,6 +48,9 @@ export function menuItem(text, act, sign) {
   return item;
 }
 
+/** One of several entries, of which one is ticked. @param {string} text @param {boolean} isOn @param {() => unknown} act */
+export const radioItem = (text, isOn, act) => Object.assign(menuItem(text, act, "check"), { role: "menuitemradio", ariaChecked: String(isOn) });
+
 /** @param {HTMLElement} menu @param {DOMRect} below */
 function place(menu, { right, top: above, bottom }) {
   const { width, height } = menu.getBoundingClientRect();

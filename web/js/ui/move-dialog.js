@@ -54,12 +54,12 @@ function rowsFor(actions, { kind, keys }, images, { nearest, empty = [] } = {}) 
   ];
 }
 
-function renderRow(actions, { key, sign, cover, title, count, words = "wall.images" }, choose) {
+function renderRow(actions, { key, sign, cover, title, count }, choose) {
   const face = sign ? element("span", { className: "picture sign" }, icon(sign, 24))
     : picture(actions.images.get(cover));
   return element("div", {}, button("move-row", [face, element("span", { className: "move-words" },
     element("span", { className: "move-title" }, title),
-    count !== undefined && element("span", { className: "hint" }, plural(words, count)))],
+    count !== undefined && element("span", { className: "hint" }, plural("wall.photos", count)))],
   () => choose(key)));
 }
 
@@ -106,41 +106,40 @@ export function askToMerge(title, canShare = false) {
  * @returns {Promise<number|string|null>} an album's id, or a new one's name, which may be ""; null: never mind
  */
 export async function askAlbum({ albums, images }, words, title) {
-  const rows = albums.map(({ id, name, cover, size }) => ({ key: String(id), title: name, count: size, words: "albums.size",
+  const rows = albums.map(({ id, name, cover, size }) => ({ key: String(id), title: name, count: size,
     ...(cover === null ? { sign: "album" } : { cover: String(cover) }) }));
   const taken = albums.map(({ name }) => name);
   const orNew = (some, name) => matchingOrNew(some, name, taken, "albums.newNamed", NEW + name);
   const find = (typed) => (typed ? orNew(rows, typed)
     : [...orNew([], title), { key: NEW, sign: "add", title: t("albums.newAsk") }, ...rows]);
-  const key = await ask({ images }, words, find, { list: t("albums.title"), search: t("albums.search"), none: "" });
+  const key = await ask({ images }, words, find, { list: t("tabs.albums"), search: t("albums.search"), none: "" });
   return key === null ? null : newNameOf(key) ?? Number(key);
 }
 
 /**
- * Ask for a theme.
+ * Ask for a theme, or a new one.
  * @param {string} words the question
- * @param {{except: string|null, canAdd?: boolean}} how canAdd: what is typed is offered as a new theme
+ * @param {string|null} except
  * @returns {Promise<string|null>} its name; null: never mind
  */
-export function askTheme(actions, words, { except, canAdd = false }) {
+export function askTheme(actions, words, except) {
   const { themes } = actions.collection;
   const rows = themes.filter(({ name }) => name !== except)
     .map(({ name, size, groups }) => ({ key: name, title: name, cover: groups[0].cover, count: size }));
-  const find = (typed) => matchingOrNew(rows, cleanThemeName(typed), themes.map(({ name }) => name), canAdd && "themes.new");
-  return ask(actions, words, find, { list: t("themes.title"),
-    search: t(canAdd ? "themes.searchOrAdd" : "themes.search"), none: t("themes.noneFound") });
+  const find = (typed) => matchingOrNew(rows, cleanThemeName(typed), themes.map(({ name }) => name), "themes.new");
+  return ask(actions, words, find, { list: t("themes.title"), search: t("themes.search"), none: "" });
 }
 
 /**
- * Ask for one of a dataset's classes, or a new one.
+ * Ask for a group by its name, or for a new one.
  * @param {HTMLElement} words the question
  * @param {string[]} classes
  * @returns {Promise<string|null>} null if the dialog was cancelled
  */
 export function askClass(words, classes) {
   const rows = classes.map((name) => ({ key: name, title: name, sign: "folder" }));
-  return ask(null, words, (typed) => matchingOrNew(rows, typed, classes, "labels.newClass"),
-    { list: t("labels.title"), search: t("labels.search"), none: "" });
+  return ask(null, words, (typed) => matchingOrNew(rows, typed, classes, "edit.create"),
+    { list: t("wall.groups"), search: t("review.search"), none: "" });
 }
 
 /** The dialog; `find` gives the rows for what was typed. They wait for `loading`, so as not to move under the pointer. */

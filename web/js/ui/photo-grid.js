@@ -3,6 +3,7 @@
 import { t } from "../i18n.js";
 import { dragFrom } from "./drag.js";
 import { element } from "./element.js";
+import { justified } from "./flow-layout.js";
 import { icon } from "./icons.js";
 import { picture } from "./picture.js";
 import { selectIn } from "./selection.js";
@@ -15,28 +16,44 @@ function leastColumn(width) {
   return width < 480 ? 92 : width < 900 ? 132 : width < 1600 ? 158 : 184;
 }
 
+export const PHOTO_GAP_PX = 4;
+const USUAL_SHAPE = 4 / 3; // until a photo's size is known
+const MAX_SHAPE = 5; // Longer panoramas and screenshots are cropped.
+
+/** The height of photos that keep their shapes. It follows the window, so that narrow rows agree with wide ones. */
+export const shapedHeight = () => (innerWidth < 480 ? 88 : innerWidth < 900 ? 112 : innerWidth < 1600 ? 124 : 160);
+
+/** Width by height of each photo. */
+export const shapesOf = (collection, ids) => ids.map((id) => {
+  const { width, height } = collection.recordOf(id) ?? {};
+  return Math.max(1 / MAX_SHAPE, Math.min(MAX_SHAPE, width / height || USUAL_SHAPE));
+});
+
 /** The photo that has the focus, as a selection of one. @param {VirtualGrid} [grid] */
 export const focusedIn = (grid) => (grid?.contains(document.activeElement) ? { kind: "image", keys: [String(grid.current)] } : undefined);
 
 /**
  * @param {import("./actions.js").Actions} actions
- * @param {{open: (id: string) => void, captions?: boolean, maxRows?: number,
+ * @param {{open: (id: string) => void, captions?: boolean, maxRows?: number, keepsShapes?: boolean, isNested?: boolean,
  *   describe?: (id: string) => string}} how
- *   captions: a few words below each photo; describe: what screen readers say in its place
+ *   captions: a few words below each photo; describe: what screen readers say in its place;
+ *   isNested: it comes and goes with a cell of another grid, whose `mark` must call its `markAll`
  * @returns {VirtualGrid} its items are ids
  */
-export function photoGrid(actions, { open, captions = false, maxRows, describe }) {
+export function photoGrid(actions, { open, captions = false, maxRows, keepsShapes = false, isNested = false, describe }) {
   const { selection } = actions;
   const grid = new VirtualGrid();
   const caption = (id) => (captions ? actions.captionOf(id) : "");
   const nameOf = (id) =>
     [actions.images.get(id)?.path ?? id, (describe ?? caption)(id)].filter(Boolean).join(", ");
-  grid.className = "photos";
+  grid.className = keepsShapes ? "photos shaped" : "photos";
   grid.configure({
     role: "listbox",
     minColumn: leastColumn,
-    gap: 4,
+    gap: PHOTO_GAP_PX,
     maxRows,
+    flow: keepsShapes ? (ids, width) => justified(shapesOf(actions.collection, ids),
+      { width, gap: PHOTO_GAP_PX, height: shapedHeight(), below: captions ? CAPTION_PX : 0 }) : null,
     rowHeight: (width) => width + (captions ? CAPTION_PX : 0),
     key: (id) => id,
     version: caption,
@@ -56,6 +73,8 @@ export function photoGrid(actions, { open, captions = false, maxRows, describe }
   grid.setAttribute("aria-label", t("cluster.photos"));
   selectIn(grid, { kind: "image", selection, order: () => grid.items, open });
   dragFrom(grid, { kind: "image", selection });
-  selection.addEventListener("change", () => grid.markAll());
+  if (!isNested) {
+    selection.addEventListener("change", () => grid.markAll());
+  }
   return grid;
 }

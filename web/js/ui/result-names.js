@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-// The names of a one-off result after it is shown: the better ones that follow its preview, new ones for
-// edited groups, and the offer to install SigLIP.
+// The names of a one-off result after it is shown: the better ones that follow its preview, and new
+// ones for edited groups.
 
 import { describerOf } from "../api/describe.js";
 import { isByCategory } from "../collection/criterion.js";
@@ -8,13 +8,11 @@ import { keepNamed } from "../collection/namer.js";
 import { t } from "../i18n.js";
 import { WorkBar } from "./collection/work-bar.js";
 import { say } from "./live.js";
-import { siglipOffer } from "./siglip-offer.js";
 
 export class ResultNames {
   #life = new AbortController();
   #work = new WorkBar();
   #collection;
-  #isDefault;
 
   /**
    * @param {import("../collection/collection.js").Collection} collection
@@ -24,20 +22,16 @@ export class ResultNames {
   constructor(collection, images, options) {
     const { signal } = this.#life;
     this.#collection = collection;
-    this.#isDefault = !options.describer && options.effort !== "quick";
+    const isDefault = !options.describer && options.effort !== "quick";
     this.#work.node.classList.add("naming");
     collection.byCategory = isByCategory(options);
     keepNamed(collection, describerOf(images, options, signal), signal);
-    document.addEventListener("siglip", () => this.#isDefault && collection.expireDescriptions(), { signal });
+    document.addEventListener("siglip", () => isDefault && collection.expireDescriptions(), { signal });
   }
 
   /** The progress indicator for the final names. */
   get progress() {
     return this.#work.node;
-  }
-
-  offers() {
-    return this.#isDefault ? [siglipOffer()] : [];
   }
 
   /** @param {{done?: number, total?: number}} progress */

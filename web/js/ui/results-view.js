@@ -1,47 +1,41 @@
 // <ic-results>: the result as a whole, and its keys.
 
-import { ORDERS } from "../collection/order.js";
-import { formatDuration, plural, t } from "../i18n.js";
-import { reasonOf } from "../reason.js";
+import { plural, t } from "../i18n.js";
 import { Actions } from "./actions.js";
 import { ClusterView } from "./cluster-view.js";
 import { ClusterWall } from "./cluster-wall.js";
-import { unsavedBar } from "./collection/library-bar.js";
+import { resultBar } from "./collection/library-bar.js";
 import { DropTray } from "./drop-tray.js";
 import { button, element } from "./element.js";
-import { ExportMenu } from "./export-menu.js";
-import { GranularitySlider } from "./granularity-slider.js";
-import { GroupBy } from "./group-by.js";
+import { GroupsBar, summaryOf } from "./groups-bar.js";
 import { icon } from "./icons.js";
 import { LightBox } from "./light-box.js";
-import { disclosure } from "./menu.js";
-import { ALL_GROUPS, ALONE, UNUSUAL } from "./route.js";
-import { listenForKeys, showShortcuts } from "./shortcuts.js";
-import { ThemeHead } from "./theme-views.js";
+import { MyGroupsLine } from "./my-groups.js";
+import { ALONE } from "./route.js";
+import { listenForKeys } from "./shortcuts.js";
 
-const WALL = { theme: null, group: null, image: null };
+const WALL = { group: null, image: null };
 
-const named = (words) => ({ "aria-label": t(words), title: t(words) });
+/** Hidden images can be looked at, to show them again. */
+export function hiddenSwitch(collection) {
+  return collection.hiddenCount > 0 && button("jump hidden-switch", plural("kept.hiddenCount", collection.hiddenCount), async () => {
+    await collection.toggleHidden();
+    document.querySelector(".hidden-switch")?.focus();
+  }, { "aria-pressed": collection.showsHidden });
+}
 
-/** Sends `restart` when the reader wants to begin anew. */
+/** Sends `restart` when the reader wants to begin anew, and `settings` for the Settings of a result. */
 export class Results extends HTMLElement {
   #actions = null;
   #how = {};
   #life = new AbortController(); // of what is made for the collection shown
   #place = WALL;
-  #scrolls = new Map(); // where the reader left the wall, by theme
-  #title;
-  #reason;
-  #jumps;
-  #panel;
-  #groupBy;
-  #themeHead;
-  #themeSwitch;
-  #order;
+  #scroll = 0; // where the reader left the wall
+  #title = null; // of a result; a collection's page has its own
+  #bar;
+  #mine;
   #back;
-  #undo;
-  #redo;
-  #slider;
+  #jumps;
   #wall;
   #group;
   #lightBox;
@@ -64,11 +58,9 @@ export class Results extends HTMLElement {
    * @param {import("../images/image-store.js").ImageStore
    *   | import("../collection/kept-images.js").KeptImages} images
    * @param {object} how
-   * @param {number} [how.seconds] how long it took
    * @param {() => HTMLElement[]} [how.notes] what stands below the groups
-   * @param {() => HTMLElement[]} [how.offers] what the panel "Adjust" also offers
    * @param {((view: string) => void)|null} [how.save] makes a collection of an unsaved result
-   * @param {import("./group-by.js").Groupings} how.groupings what the menu "Group by" offers
+   * @param {() => import("./group-by.js").Groupings} how.groupings what the photos can be grouped by
    */
   show(collection, images, how) {
     this.#leave();
@@ -80,16 +72,23 @@ export class Results extends HTMLElement {
     this.#build();
     collection.addEventListener("change", ({ detail }) => this.#edited(detail.kind), { signal });
     collection.addEventListener("images", () => this.#learned(), { signal });
-    collection.addEventListener("themes", () => this.#draw(), { signal });
-    collection.addEventListener("level", () => this.#slider.draw(), { signal });
+    collection.addEventListener("level", () => this.#bar.draw(), { signal });
     collection.addEventListener("grouping", () => this.#regrouped(), { signal });
     this.#actions.route.addEventListener("change", () => this.#go());
     this.addEventListener("click", (event) => this.#clearIfBeside(event), { signal });
-    listenForKeys(this.#keys(), signal);
+    this.addEventListener("relayout", () => {
+      this.#rebuild();
+      this.querySelector(".layouts [aria-pressed=true]").focus();
+    }, { signal });
+    listenForKeys({ Escape: () => !this.hidden && !document.querySelector("dialog[open]") && !this.#back.hidden && this.#actions.route.up() }, signal);
   }
 
   focusGroupBy() {
-    this.#groupBy?.focus();
+    this.#bar?.groupBy.focus();
+  }
+
+  focusTitle() {
+    (this.#title ?? this.#bar.title).focus({ preventScroll: true });
   }
 
   #leave() {
@@ -106,8 +105,9 @@ export class Results extends HTMLElement {
   };
 
   #regrouped() {
-    const hadFocus = this.#groupBy.hasFocus;
-    this.#deselectGroups();
+    const hadFocus = this.#bar.groupBy.hasFocus;
+    const { selection } = this.#actions;
+    selection.keep(() => selection.kind === "image"); // Groups that leave the wall must not stay selected.
     this.#rebuild();
     if (hadFocus) {
       this.focusGroupBy();
@@ -117,73 +117,31 @@ export class Results extends HTMLElement {
   #build() {
     const actions = this.#actions;
     const { collection } = actions;
-    this.#title = element("h2", { tabIndex: -1 });
-    this.#jumps = element("div", { className: "jumps" });
-    this.#themeHead = new ThemeHead(actions);
-    this.#themeSwitch = button("button small theme-switch", "",
-      () => actions.route.go({ theme: actions.showsThemes ? ALL_GROUPS : null }));
-    this.#order = this.#makeOrder();
-    this.#reason = element("p", { className: "reason" });
+    const groupings = this.#how.groupings();
     const unused = (collection.answer.warnings ?? []).map(({ option, message }) =>
       element("p", { className: "hint", title: message },
         t("wall.unused", { option: t(`choose.option.${option}.label`) })));
-    this.#groupBy = new GroupBy(this.#how.groupings);
-    this.#slider = new GranularitySlider(collection);
-    this.#panel = element("div", { className: "panel", hidden: this.#panel?.hidden ?? true },
-      element("div", { className: "wall-bar" }, this.#slider, this.#themeSwitch, this.#order,
-        button("icon-button keys-button", icon("keyboard"), showShortcuts, named("edit.keys"))),
-      this.#reason, this.#jumps, ...this.#how.offers?.() ?? []);
     this.#wall = new ClusterWall(actions);
     this.#group = new ClusterView(actions);
     this.#group.hidden = true;
     this.#lightBox = new LightBox(actions);
-    const exports = new ExportMenu(actions);
-    const bar = collection.address ? "" : unsavedBar(collection, this.#how.groupings, this.#how.save);
-    this.replaceChildren(bar, this.#makeToolbar(exports), this.#panel, this.#groupBy.categories,
-      ...unused, this.#wall, this.#group, ...this.#how.notes?.() ?? [], actions.dock.node, new DropTray(actions), this.#lightBox.node);
-    if (actions.showsThemes) {
-      this.#deselectGroups();
-    }
+    this.#back = button("button quiet back", [icon("back", 18), element("span", {}, t("tabs.groups"))], () => actions.route.up());
+    this.#bar = new GroupsBar(actions, groupings,
+      { back: this.#back, tools: this.#group.tools, redraw: () => this.#wall.draw({ glide: true }) });
+    this.#mine = new MyGroupsLine(collection, groupings);
+    this.#jumps = element("div", { className: "jumps" });
+    this.replaceChildren(collection.address ? "" : this.#makeResultBar(), this.#bar.node, this.#mine.node, ...unused, this.#wall,
+      this.#group, this.#jumps, ...this.#how.notes?.() ?? [], actions.dock.node, new DropTray(actions), this.#lightBox.node);
     this.#draw();
     this.#go();
   }
 
-  #makeToolbar(exports) {
-    const actions = this.#actions;
-    this.#back = button("button quiet back", [icon("back", 18), element("span")], () => actions.route.up());
-    this.#undo = button("icon-button edits", icon("undo"), () => actions.undo(), named("edit.undo"));
-    this.#redo = button("icon-button edits redo", icon("redo"), () => actions.redo(), named("edit.redo"));
-    return element("div", { className: "toolbar", role: "group", "aria-label": t("edit.tools") },
-      this.#back, this.#title, this.#themeHead.node, element("div", { className: "toolbar-actions" },
-        this.#undo, this.#redo, this.#groupBy.node, this.#makeRowsSwitch(), disclosure(t("wall.adjust"), this.#panel),
-        this.#group.tools, exports,
-        this.#actions.collection.suggested && button("button restart",
-          [icon("refresh", 18), element("span", {}, t("wall.newProcess"))],
-          () => this.dispatchEvent(new Event("restart")))));
-  }
-
-  #makeRowsSwitch() {
-    const actions = this.#actions;
-    return button("button rows-switch", [icon("rows", 18), t("wall.rows")], ({ currentTarget }) => {
-      actions.toggleRows();
-      currentTarget.ariaPressed = actions.inRows;
-      this.#order.value = actions.order;
-      if (actions.showsThemes) {
-        this.#deselectGroups();
-      }
-      this.#draw();
-    }, { "aria-pressed": actions.inRows, title: t("wall.rowsWhy") });
-  }
-
-  #makeOrder() {
-    const actions = this.#actions;
-    const onchange = ({ target }) => {
-      actions.sortBy(target.value);
-      this.#wall.draw({ glide: true });
-    };
-    return element("select", { className: "select", "aria-label": t("wall.order"), onchange },
-      ...ORDERS.map((value) =>
-        element("option", { value, selected: value === actions.order }, t(`wall.orders.${value}`))));
+  #makeResultBar() {
+    const { save, dock } = this.#actions;
+    const send = (type) => () => this.dispatchEvent(new Event(type));
+    this.#title = element("h1", { className: "kept-name", tabIndex: -1 });
+    return resultBar(this.#title, { restart: send("restart"), settings: send("settings"), download: () => dock.exportShown(),
+      keep: save && (() => save("")) });
   }
 
   // ---- What is shown ----
@@ -214,80 +172,32 @@ export class Results extends HTMLElement {
   }
 
   #draw({ glide = false } = {}) {
-    const { collection, showsThemes, isPending } = this.#actions;
-    const { seconds } = this.#how;
-    const { clusters, themes } = collection;
-    const unclustered = this.#actions.idsOf(ALONE);
+    const { collection, isPending, inRows } = this.#actions;
     this.#arrange();
-    const grouped = [...clusters.flatMap(({ ids }) => ids), ...(showsThemes ? themes.flatMap(({ alone }) => alone) : [])];
     this.classList.toggle("pending", isPending);
-    const words = clusters.length
-      ? t("wall.title", { images: this.#actions.countOf(grouped),
-        groups: showsThemes ? plural("themes.count", themes.length)
-          : plural(collection.byEvent ? "byEvent.count" : "wall.groupCount", clusters.length) })
-      : t(isPending ? "kept.comes" : collection.edited ? "wall.noGroupsHere" : "wall.noGroups");
-    this.#title.replaceChildren(words, " ",
+    this.#title?.replaceChildren(summaryOf(this.#actions), " ",
       collection.errors.length ? element("small", {}, plural("wall.errors", collection.errors.length)) : "");
-    const { text, lang } = reasonOf(collection);
-    this.#reason.replaceChildren(element("span", { lang }, text), seconds === undefined ? "" : ` (${formatDuration(seconds)})`);
-    const jump = (place, count, text) => count > 0
-      && button("jump", text, () => this.#jump(place));
-    this.#jumps.replaceChildren(...[
-      jump(ALONE, unclustered.length,
-        plural(collection.byEvent ? "byEvent.jumpAlone" : "wall.jumpAlone", unclustered.length)),
-      jump(UNUSUAL, collection.outliers.length,
-        plural("wall.jumpUnusual", collection.outliers.length)),
-      collection.hiddenCount > 0 && this.#hiddenSwitch(collection),
+    this.#jumps.replaceChildren(...[hiddenSwitch(collection),
       collection.asideCount > 0 && collection.role !== "view" && button("jump", plural("kept.asideCount", collection.asideCount),
         () => location.assign(`#${collection.address}/clean-up`)),
-      jump("errors", collection.errors.length, plural("wall.errors", collection.errors.length)),
     ].filter(Boolean));
-    this.#undo.disabled = !collection.canUndo;
-    this.#redo.disabled = !collection.canRedo;
-    this.#undo.hidden = this.#redo.hidden = !collection.canUndo && !collection.canRedo;
-    this.#slider.draw();
+    this.#bar.draw();
+    this.#mine.draw();
     this.#wall.draw({ glide });
     if (this.#place.group !== null) {
       this.#group.draw();
     }
-  }
-
-  /** Show the parts that belong to the place: the wall, the groups of a theme, or a group. */
-  #arrange() {
-    const { collection, theme, showsThemes, inRows } = this.#actions;
-    const inGroup = this.#place.group !== null;
-    const isInside = inGroup || theme !== null;
-    this.classList.toggle("in-group", inGroup);
-    this.classList.toggle("in-theme", theme !== null);
-    this.#slider.classList.toggle("away", isInside);
-    this.#title.hidden = isInside;
-    this.#back.hidden = !isInside;
-    this.#back.lastChild.textContent = t((inGroup ? showsThemes : theme) ? "themes.title"
-      : collection.byEvent ? "byEvent.title" : "wall.groups");
-    this.#wall.hidden = inGroup;
-    this.#group.hidden = !inGroup;
-    this.#order.hidden = showsThemes;
-    this.#themeSwitch.hidden = isInside || inRows || collection.themes.length === 0;
-    this.#themeSwitch.textContent = t(showsThemes ? "themes.showGroups" : "themes.show");
-    this.#themeHead.draw(inGroup ? null : theme);
-  }
-
-  /** Hidden images can be looked at, to show them again. */
-  #hiddenSwitch(collection) {
-    return button("jump", plural("kept.hiddenCount", collection.hiddenCount), async () => {
-      await collection.toggleHidden();
-      this.#jumps.querySelector("[aria-pressed]").focus();
-    }, { "aria-pressed": collection.showsHidden });
-  }
-
-  #jump(place) {
-    const section = this.#wall.querySelector(`[data-place="${place}"]`);
-    if (section.hidden) {
-      this.#actions.route.go({ group: place });
-      return;
+    if (inRows && !isPending) {
+      collection.learnAll?.();
     }
-    section.scrollIntoView({ block: "start", behavior: "smooth" });
-    section.querySelector("h3").focus({ preventScroll: true });
+  }
+
+  /** Show the parts that belong to the place: the wall, or a group. */
+  #arrange() {
+    const inGroup = this.#place.group !== null;
+    this.classList.toggle("in-group", inGroup);
+    this.#back.hidden = this.#group.hidden = !inGroup;
+    this.#wall.hidden = inGroup;
   }
 
   /** Ids that the lightbox leafs through at a place. */
@@ -296,9 +206,8 @@ export class Results extends HTMLElement {
     if (group !== null) {
       return this.#actions.idsOf(group) ?? [];
     }
-    const own = collection.clusterOf(image);
-    const alone = this.#actions.idsOf(ALONE);
-    return alone.includes(image) ? alone : own === null ? collection.unclustered : collection.outliers;
+    return collection.clusterOf(image) === null && !this.#actions.inRows ? collection.unclustered
+      : [...this.#actions.groups, { key: ALONE }].flatMap(({ key }) => this.#actions.idsOf(key));
   }
 
   /** Follow the address. */
@@ -310,18 +219,6 @@ export class Results extends HTMLElement {
     }
     const before = this.#place;
     let now = { ...route.place };
-    if (now.theme && !this.#actions.theme) {
-      now.theme = null;
-    }
-    const { theme } = this.#actions;
-    const only = theme?.groups.length === 1 && theme.alone.length === 0 && !collection.isDescribing && theme.groups[0];
-    if (only && now.group === null && now.theme !== before.theme) { // its one card would only cost a click
-      route.replace({ theme: null, group: only.key });
-      now = { ...WALL, group: only.key };
-      if (this.#place !== before) {
-        return; // the change of the address has been followed
-      }
-    }
     if (now.group !== null && !this.#actions.idsOf(now.group)) {
       now = { ...now, group: null, image: null }; // an address from another result
     }
@@ -335,9 +232,9 @@ export class Results extends HTMLElement {
         selection.clear(); // unless the group is opened to see what is selected in it
       }
       this.#enter(before, now);
-    } else if (now.group === null && now.theme !== before.theme) {
-      this.#deselectGroups();
-      this.#enter(before, now);
+    }
+    if (now.theme && now.group === null && now.image === null) {
+      requestAnimationFrame(() => requestAnimationFrame(() => this.#wall.reveal(now.theme))); // after layout
     }
     if (now.image !== null && this.isConnected) {
       this.#lightBox.show(now.image, this.#idsAround(now));
@@ -349,16 +246,10 @@ export class Results extends HTMLElement {
     }
   }
 
-  /** Groups that leave the wall must not stay selected. */
-  #deselectGroups() {
-    const { selection } = this.#actions;
-    selection.keep(() => selection.kind === "image");
-  }
-
-  /** Go from one place to another: the wall, a theme or a group. */
+  /** Go from the wall to a group, to another, or back. */
   #enter(from, to) {
     if (from.group === null) {
-      this.#scrolls.set(from.theme, scrollY);
+      this.#scroll = scrollY;
     }
     if (to.group !== null) {
       this.#arrange();
@@ -369,10 +260,9 @@ export class Results extends HTMLElement {
       return;
     }
     this.#draw(); // what was edited meanwhile; a hidden grid draws nothing
-    const isReturn = from.group !== null || to.theme === null;
-    scrollTo(0, isReturn ? this.#scrolls.get(to.theme) ?? 0 : 0);
-    if (document.activeElement !== this.#themeSwitch && !this.#wall.focusPlace(from)) {
-      (to.theme ? this.#themeHead.title : this.#title).focus({ preventScroll: true });
+    scrollTo(0, this.#scroll);
+    if (!this.#wall.focusPlace(from.group)) {
+      this.focusTitle();
     }
   }
 
@@ -389,37 +279,13 @@ export class Results extends HTMLElement {
       focused: image !== null ? { kind: "image", keys: [image] } : card !== null ? { kind: "group", keys: [card] } : undefined };
   }
 
-  /** The keys of themes and of the way back; dock.js has the others. */
-  #keys() {
-    const actions = this.#actions;
-    const theme = () => this.#wall.themes.focused;
-    const keys = {
-      m: () => theme() !== null && actions.askMergeTheme(theme()),
-      F2: () => this.#rename(null),
-      Escape: () => !this.#back.hidden && actions.route.up(),
-    };
-    const guarded = ([name, act]) => [name, () => !this.hidden && !document.querySelector("dialog[open]") && act()];
-    return Object.fromEntries(Object.entries(keys).map(guarded));
-  }
-
   #rename(key) {
-    if (this.#place.group !== null) {
-      this.#group.rename();
-    } else if (key !== null) {
-      this.#wall.rename(key);
-    } else if (this.#wall.themes.focused !== null) {
-      this.#wall.themes.rename(this.#wall.themes.focused);
-    } else if (this.#actions.theme) {
-      this.#themeHead.rename();
-    } else {
-      return false;
-    }
-    return true;
+    this.#place.group === null ? this.#wall.rename(key) : this.#group.rename();
   }
 
   /** A click beside everything lets go of the selection. */
   #clearIfBeside({ target }) {
-    if (target === this.#wall || target === this.#group || target.matches("ic-virtual-grid")) {
+    if (target === this.#wall || target === this.#group || target.matches("ic-virtual-grid:not(.card > *)")) {
       this.#actions.selection.clear();
     }
   }

@@ -1,13 +1,10 @@
-// Where in the results the reader is, kept in the address: #theme=NAME&group=KEY&image=ID, and for a kept
-// collection #/c/COLLECTION?theme=NAME&group=KEY&image=ID.
+// Where in the results the reader is, kept in the address: #group=KEY&image=ID, and for a kept
+// collection #/c/COLLECTION?group=KEY&image=ID. With theme=NAME, the wall opens at that heading.
 
 /** Places of the wall that are no groups; they have keys like groups. */
 export const ALONE = "unclustered";
 export const UNUSUAL = "unusual";
 export const FOLLOWERS = "followers";
-
-/** In place of a theme: the groups of all themes. No theme has an empty name. */
-export const ALL_GROUPS = "";
 
 /**
  * @typedef {{theme: string|null, group: string|null, image: string|null}} Place  all null: the wall
@@ -21,8 +18,8 @@ export function keptPlace(hash = location.hash) {
   return id === undefined ? null : { id: decodeURIComponent(id), view };
 }
 
-function write(base, { theme, group = null, image = null }) {
-  const values = new URLSearchParams(Object.entries({ theme, group, image }).filter(([, value]) => value !== null));
+function write(base, { group = null, image = null }) {
+  const values = new URLSearchParams(Object.entries({ group, image }).filter(([, value]) => value !== null));
   const place = `${base}${base && values.size ? "?" : ""}${values}`;
   return `${location.pathname}${location.search}${place && `#${place}`}`;
 }
@@ -47,9 +44,9 @@ export class Route extends EventTarget {
     return { theme: values.get("theme"), group: values.get("group"), image: values.get("image") };
   }
 
-  /** The address of a place, for links. The theme stays unless `place` names one, or null. */
+  /** The address of a place, for links. */
   addressOf(place) {
-    return write(this.#base, { theme: this.place.theme, ...place });
+    return write(this.#base, place);
   }
 
   /** @param {Partial<Place>} place  becomes a new entry of the history */
@@ -68,13 +65,13 @@ export class Route extends EventTarget {
     this.dispatchEvent(new Event("change"));
   }
 
-  /** One step up: the lightbox closes, or the group or theme gives way to the wall. */
+  /** One step up: the lightbox closes, or the group gives way to the wall. */
   up() {
     const { group, image } = this.place;
     if (depth() > 0) {
       history.back(); // so that Forward opens it again, and Back does not
     } else {
-      this.replace(image !== null ? { group } : group !== null ? {} : { theme: null });
+      this.replace(image !== null ? { group } : {});
     }
   }
 }

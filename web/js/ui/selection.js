@@ -92,7 +92,7 @@ function onLongPress(grid, then) {
     timer = setTimeout(() => {
       swallow = true;
       navigator.vibrate?.(10);
-      then(event.target.closest("[data-key]")?.dataset.key);
+      then(grid.keyAt(event.target));
     }, LONG_PRESS_MS);
   });
   grid.addEventListener("pointermove", (event) => {
@@ -127,7 +127,7 @@ function onLongPress(grid, then) {
 export function selectIn(grid, { kind, selection, order, open, selectAll = () => selection.set(kind, order()) }) {
   const swallowed = onLongPress(grid, (key) => key && selection.toggle(kind, key));
   grid.addEventListener("click", (event) => {
-    const key = event.target.closest("[data-key]")?.dataset.key;
+    const key = grid.keyAt(event.target);
     const other = event.target.closest("button, input, .rename");
     if (key === undefined || (other && !other.closest(".tick"))) {
       return;
@@ -146,7 +146,7 @@ export function selectIn(grid, { kind, selection, order, open, selectAll = () =>
     }
   });
   grid.addEventListener("keydown", (event) => {
-    const key = event.target.closest("[data-key]")?.dataset.key;
+    const key = grid.keyAt(event.target);
     if (key === undefined || event.target.closest("button, input, .rename")) {
       return;
     }

@@ -42,6 +42,9 @@ function sentence({ kind, count, title, target }) {
   }
 }
 
+/** "Undo: Created the album “Beach”" */
+export const undoText = (action) => (action ? t("edit.undoWhat", { what: sentence(action) }) : t("edit.undo"));
+
 export class UndoBar extends HTMLElement {
   #actions;
   #text = element("span", { className: "dock-text" });
@@ -74,6 +77,16 @@ export class UndoBar extends HTMLElement {
       this.append(this.#text, this.#hideTwins, this.#button, this.#show, button("icon-button", icon("close", 18),
         () => this.#close(), { "aria-label": t("edit.dismiss"), title: t("edit.dismiss") }));
     }
+  }
+
+  get offersUndo() {
+    return !this.hidden && this.dataset.does === "undo";
+  }
+
+  /** Say the last step again, whenever and wherever it was taken. */
+  offerUndo() {
+    this.tell("earlier");
+    this.#button.focus();
   }
 
   #act() {

@@ -1,4 +1,4 @@
-// <ic-virtual-grid>: any number of equal cells; only those near the screen are in the page.
+// <ic-virtual-grid>: any number of cells; only those near the screen are in the page.
 
 /*
  * The element is as high as all its rows; its cells are placed by transforms. Each frame reads one
@@ -6,9 +6,11 @@
  * together higher than a browser allows pass by faster than the page scrolls.
  *
  * Keyboard: one stop for Tab (roving tabindex), arrow keys within. In a `listbox` the cell has the
- * focus; in a `list` its first control, and Tab reaches the others of that cell.
+ * focus; in a `list` its first control, and Tab reaches the others of that cell. A cell may hold
+ * another grid, which Tab then reaches only there.
  */
 
+import { FlowLayout } from "./flow-layout.js";
 import { GridLayout, MAX_HEIGHT } from "./grid-layout.js";
 
 const SLICE_MS = 5; // time for making cells in one frame
@@ -21,6 +23,8 @@ const TYPED_IN = "input:not([type=checkbox]), textarea, select";
  * @property {number | ((width: number) => number)} minColumn  least width of a column in px
  * @property {number} gap  px between cells
  * @property {(columnWidth: number) => number} rowHeight
+ * @property {?(items: any[], width: number) => import("./flow-layout.js").LineMaker} [flow]  for cells of different
+ *   sizes, instead of columns
  * @property {(item: any) => string} key
  * @property {(item: any, index: number) => HTMLElement} render  makes the cell
  * @property {(item: any) => unknown} [version]  a cell is made anew when this changes
@@ -47,6 +51,8 @@ export class VirtualGrid extends HTMLElement {
   #current = 0; // index of the item that Tab reaches
   #columns = 0; // 0: not measured yet
   #columnWidth = 0;
+  #width = 0;
+  #isReachable = true; // false in a cell of another grid that is not the current one
   #rowStep = 1;
   #headings = [];
   #headingNodes = new Map(); // heading -> node, of those in the page
@@ -136,6 +142,12 @@ export class VirtualGrid extends HTMLElement {
     this.#draw();
   }
 
+  /** Key of the cell in which an event happened, unless a grid within that cell has a cell there. */
+  keyAt(target) {
+    const node = target.closest?.("[data-key]");
+    return node?.parentNode === this ? node.dataset.key : undefined;
+  }
+
   /** The cell of an item, if it is in the page now. */
   cell(key) {
     return this.#cells.get(key)?.node ?? null;
@@ -194,6 +206,7 @@ export class VirtualGrid extends HTMLElement {
     if (width > 0) {
       const least = typeof minColumn === "function" ? minColumn(width) : minColumn;
       const before = this.#columns;
+      this.#width = Math.floor(width);
       this.#columns = Math.max(1, Math.floor((width + gap) / (least + gap)));
       this.#columnWidth = (width - gap * (this.#columns - 1)) / this.#columns;
       this.#rowStep = rowHeight(this.#columnWidth) + gap;
@@ -206,9 +219,11 @@ export class VirtualGrid extends HTMLElement {
   }
 
   #fit() {
+    const { flow, gap } = this.#options;
+    const [count, width, headings] = [this.shown, this.#width, this.#headings];
     if (this.#columns) {
-      this.#layout = new GridLayout({ count: this.shown, columns: this.#columns,
-        rowStep: this.#rowStep, headings: this.#headings });
+      this.#layout = flow ? new FlowLayout({ count, width, gap, headings, lineFrom: flow(this.#items, width) })
+        : new GridLayout({ count, columns: this.#columns, rowStep: this.#rowStep, headings });
     }
     this.#height = Math.min(MAX_HEIGHT, this.#layout.height);
     this.style.height = `${Math.max(0, this.#height - this.#options.gap)}px`;
@@ -280,14 +295,14 @@ export class VirtualGrid extends HTMLElement {
   #drawHeadings(wanted) {
     const before = this.#headingNodes;
     this.#headingNodes = new Map();
-    for (const { heading, column, span, y } of wanted) {
+    for (const { heading, ...place } of wanted) {
       const node = before.get(heading) ?? heading.render();
       if (!before.delete(heading)) {
         node.ariaHidden = "true";
         this.prepend(node);
       }
       this.#headingNodes.set(heading, node);
-      this.#position(node, { column, span, y, height: heading.height });
+      this.#position(node, { ...place, height: heading.height });
     }
     before.forEach((node) => node.remove());
   }
@@ -326,8 +341,7 @@ export class VirtualGrid extends HTMLElement {
   }
 
   #place(node, index) {
-    const { column, y } = this.#layout.cellOf(index);
-    this.#position(node, { column, span: 1, y, height: this.#rowStep - this.#options.gap });
+    this.#position(node, this.#layout.cellOf(index));
     const rank = `${index} ${this.#items.length}`;
     if (node.gridRank !== rank) {
       node.gridRank = rank;
@@ -337,14 +351,17 @@ export class VirtualGrid extends HTMLElement {
     this.#stops(node, index === this.#current);
   }
 
-  #position(node, { column, span, y, height }) {
-    const step = this.#columnWidth + this.#options.gap;
+  /** A place is given in columns, or else in px. */
+  #position(node, { column, span = 1, y, ...box }) {
+    const { gap } = this.#options;
+    const step = this.#columnWidth + gap;
+    const { x = column * step, width = span * step - gap, height = this.#rowStep - gap } = box;
     const top = Math.min(y - this.#shift, this.#height);
-    const place = `${column} ${span} ${top} ${step} ${height}`;
+    const place = `${x} ${top} ${width} ${height}`;
     if (node.gridPlace !== place) {
       node.gridPlace = place;
-      node.style.transform = `translate(${column * step}px, ${top}px)`;
-      node.style.width = `${this.#columnWidth + (span - 1) * step}px`;
+      node.style.transform = `translate(${x}px, ${top}px)`;
+      node.style.width = `${width}px`;
       node.style.height = `${height}px`;
     }
   }
@@ -382,14 +399,22 @@ export class VirtualGrid extends HTMLElement {
     return this.#options.role === "listbox" ? node : node?.querySelector(CONTROLS);
   }
 
-  #stops(node, current) {
-    if (node.gridCurrent === current) {
+  #stops(node, isCurrent) {
+    const isStop = isCurrent && this.#isReachable;
+    if (node.gridCurrent === isStop) {
       return;
     }
-    node.gridCurrent = current;
+    node.gridCurrent = isStop;
+    const inner = node.querySelector("ic-virtual-grid");
     const stops = this.#options.role === "listbox" ? [node] : node.querySelectorAll(CONTROLS);
     for (const stop of stops) {
-      stop.tabIndex = current ? 0 : -1;
+      if (!inner?.contains(stop)) {
+        stop.tabIndex = isStop ? 0 : -1;
+      }
+    }
+    if (inner) {
+      inner.#isReachable = isStop;
+      inner.#setCurrent(inner.#current);
     }
   }
 
@@ -407,7 +432,7 @@ export class VirtualGrid extends HTMLElement {
 
   #cellOf(element) {
     const node = element?.closest?.("[data-key]");
-    return node?.parentNode === this ? node : null;
+    return !node || node.parentNode === this ? node : this.#cellOf(node.parentNode);
   }
 
   #focusedKey() {

@@ -13,6 +13,7 @@ import { showPicture } from "../picture-dialog.js";
 import { picture } from "../picture.js";
 import { renameInPlace } from "../rename-field.js";
 import { keptPlace } from "../route.js";
+import { undoText } from "../undo-bar.js";
 import { LISTS } from "./lists.js";
 
 const SUGGESTIONS = 12;
@@ -106,7 +107,8 @@ export class AlbumView extends CollectionView {
       drop: ({ dataset: { key = "" } }, { keys }) => this.#dropOn(key, keys),
     });
     this.fill(element("div", { className: "view-head album-head" },
-      element("a", { className: "icon-button", href: `#${this.whole.address}/albums`, "aria-label": t("albums.title") }, icon("back")),
+      element("a", { className: "icon-button", href: `#${this.whole.address}/${this.#list ? "timeline" : "albums"}`,
+        "aria-label": t(this.#list ? "tabs.photos" : "tabs.albums") }, icon("back")),
       element("div", { className: "cluster-names" }, this.#title, this.#facts),
       this.viewButtons({ room: [1, 3], moreItems: () => this.#menuItems() })),
     this.#empty, this.#grid, this.#suggestions);
@@ -164,7 +166,7 @@ export class AlbumView extends CollectionView {
       this.attempt(async () => this.whole.moveInAlbum(album.id, await this.whole.byDate(this.#ids, first))), "calendar");
     return [menuItem(t("edit.rename"), () => this.#rename(), "pencil"),
       ...(this.#ids.length > 1 ? [sort("oldest"), sort("newest")] : []),
-      ...(this.whole.canUndo ? [menuItem(t("edit.undo"), () => this.actions.undo(), "undo")] : []),
+      ...(this.whole.canUndo ? [menuItem(undoText(this.whole.lastAction), () => this.actions.undo(), "undo")] : []),
       menuItem(t("albums.delete"), () => this.whole.deleteAlbum(album.id), "bin")];
   }
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// <ic-albums>: the covers of all albums, after those of the favourites and the videos.
+// <ic-albums>: the covers of all albums.
 
 import { dateLocale, plural, t } from "../../i18n.js";
 import { CollectionView, viewOf } from "../collection/collection-view.js";
@@ -8,9 +8,8 @@ import { icon } from "../icons.js";
 import { picture } from "../picture.js";
 import { VirtualGrid } from "../virtual-grid.js";
 import { askAlbumName } from "./add-to-album.js";
-import { LISTS } from "./lists.js";
 
-/** @typedef {{key: string, title: string, facts: string, cover: number|null, sign?: "heart"|"play"}} Card */
+/** @typedef {{key: string, title: string, facts: string, cover: number|null}} Card */
 
 const TEXT_PX = 64; // below a cover, with two lines for the name
 
@@ -26,8 +25,6 @@ function periodOf({ first_taken_at: first, last_taken_at: last }) {
 
 export class AlbumsView extends CollectionView {
   hasActions = true;
-  /** @type {{key: string, size: number, cover: number|null}[]} */
-  #lists = [];
   #grid = new VirtualGrid();
 
   connectedCallback() {
@@ -39,33 +36,22 @@ export class AlbumsView extends CollectionView {
     }
   }
 
-  async load() {
-    this.#lists = await Promise.all(Object.entries(LISTS).map(async ([key, { filter }]) => {
-      const { found, images } = await this.client.images(this.collection.id, { ...filter, limit: 1 }, { signal: this.life });
-      return { key, size: found, cover: images[0]?.id ?? null };
-    }));
-  }
-
   /** @returns {Card[]} */
   get #cards() {
-    const lists = this.#lists.filter(({ key, size }) => size > 0 || key === "favourites");
-    return [
-      ...lists.map(({ key, size, cover }) => ({ key, cover, title: t(LISTS[key].words), sign: LISTS[key].sign,
-        facts: plural("albums.size", size) })),
-      ...this.whole.albums.map((album) => ({ key: String(album.id), title: album.name, cover: album.cover,
-        facts: [plural("albums.size", album.size), periodOf(album)].filter(Boolean).join(" · ") }))];
+    return this.whole.albums.map((album) => ({ key: String(album.id), title: album.name, cover: album.cover,
+      facts: [plural("wall.photos", album.size), periodOf(album)].filter(Boolean).join(" · ") }));
   }
 
   draw() {
     const count = this.whole.albums.length;
     const hadFocus = this.#grid.contains(document.activeElement);
-    this.#grid.configure({ role: "list", label: t("albums.title"), gap: 14, minColumn: (width) => (width < 600 ? 136 : 210),
+    this.#grid.configure({ role: "list", label: t("tabs.albums"), gap: 14, minColumn: (width) => (width < 600 ? 136 : 210),
       rowHeight: (width) => width + TEXT_PX, key: ({ key }) => key, version: (card) => JSON.stringify(card),
       render: (card) => this.#card(card) });
     this.fill(element("div", { className: "view-head album-head" },
-      element("h2", { tabIndex: -1 }, t("albums.title")),
+      element("h2", { tabIndex: -1 }, t("tabs.albums")),
       this.actions.canEdit && button("button small", [icon("add", 18), t("albums.new")], () => this.#create())),
-    this.#grid, count === 0 && this.actions.canEdit && element("p", { className: "view-empty" }, t("albums.none")));
+    this.#grid, count === 0 && element("p", { className: "view-empty" }, t("albums.none"), " ", this.actions.canEdit && t("albums.how")));
     this.#grid.items = this.#cards;
     if (hadFocus) {
       this.#grid.focusItem(this.#grid.current);
@@ -73,14 +59,13 @@ export class AlbumsView extends CollectionView {
   }
 
   /** @param {Card} card */
-  #card({ key, title, facts, cover, sign }) {
+  #card({ key, title, facts, cover }) {
     return element("div", { className: "card album-card" },
       element("div", { className: "mosaic of-1", "aria-hidden": "true" }, cover === null
-        ? element("span", { className: "picture sign" }, icon(sign ?? "album", 48))
+        ? element("span", { className: "picture sign" }, icon("album", 48))
         : picture(/** @type {any} */ (this.whole.images.get(String(cover))), { isCover: true })),
       element("div", { className: "card-text" },
-        element("h3", {}, sign && icon(sign, 16),
-          element("a", { className: "card-open", href: `#${this.whole.address}/albums/${key}`, title }, title)),
+        element("h3", {}, element("a", { className: "card-open", href: `#${this.whole.address}/albums/${key}`, title }, title)),
         element("p", { className: "hint" }, facts)));
   }
 

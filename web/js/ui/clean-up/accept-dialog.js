@@ -18,7 +18,7 @@ export function askAcceptAll({ suggested, certain }) {
   let accepted = null;
   /** @type {(section: Section, count: number, bytes: number) => string} */
   const offer = (section, count, bytes) =>
-    `${t(`cleanUp.sections.${section}`)}: ${plural("cleanUp.offer", count, { size: formatSize(bytes) })}`;
+    `${t(`review.queues.${section}`)}: ${plural("cleanUp.offer", count, { size: formatSize(bytes) })}`;
   const sure = SECTIONS.filter((section) => certain[section].images > 0);
   const unsure = SECTIONS.filter((section) => suggested[section].images > certain[section].images);
   const boxes = unsure.map(() => /** @type {HTMLInputElement} */ (element("input", { type: "checkbox" })));

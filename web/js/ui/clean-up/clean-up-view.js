@@ -3,14 +3,16 @@
 
 import { asideOf, lastDone } from "../../collection/kept-state.js";
 import { download } from "../../export/download.js";
-import { formatNumber, formatSize, plural, t } from "../../i18n.js";
+import { formatSize, plural, t } from "../../i18n.js";
 import { cullOf, decisionOf, imagesOf, SECTIONS } from "../../insight/clean-up.js";
 import { pathOf, toLines, toTable } from "../../insight/lists.js";
 import { CollectionView, viewOf } from "../collection/collection-view.js";
+import { countSections, QueueBar } from "../collection/queue-bar.js";
 import { button, element } from "../element.js";
 import { icon } from "../icons.js";
 import { say } from "../live.js";
 import { listenForKeys } from "../shortcuts.js";
+import { undoText } from "../undo-bar.js";
 import { askAcceptAll } from "./accept-dialog.js";
 import { findPlaces, showFailures, showFreeSpace } from "./free-space-dialog.js";
 import { ItemPanel } from "./item-panel.js";
@@ -36,13 +38,15 @@ export class CleanUpView extends CollectionView {
   /** @type {Promise<boolean|undefined>} true once the image records are loaded */
   #recordsLoaded = Promise.resolve(false);
   /** @type {Section} */
-  #section = "duplicates";
+  #section = SECTIONS.find((one) => location.hash.endsWith(`section=${one}`)) ?? "duplicates";
   #index = 0;
   /** Keys may come faster than the server answers. */
   #isDeciding = false;
   #summary = element("div", { className: "view-lead" });
   #tools = element("div", { className: "view-tools" });
-  #tabs = element("div", { className: "clean-up-tabs", role: "group" });
+  #done = element("div");
+  /** @type {QueueBar} */
+  #queues = new QueueBar(this, (queue) => queue !== "doubtful" && this.#open(queue));
   /** @type {ItemPanel} */
   #panel = new ItemPanel({
     go: (index) => this.#go(this.#section, index),
@@ -71,6 +75,7 @@ export class CleanUpView extends CollectionView {
 
   async load() {
     const undone = lastDone(this.#decisions);
+    this.#queues.countOthers("doubtful").then(() => this.#drawDone());
     await this.#read();
     this.#resume(new Set(undone?.images));
   }
@@ -117,20 +122,19 @@ export class CleanUpView extends CollectionView {
   // ---- Drawing ----
 
   draw() {
-    this.#tabs.setAttribute("aria-label", t("cleanUp.title"));
-    this.fill(element("h2", { className: "visually-hidden", tabIndex: -1 }, t("cleanUp.title")),
-      element("div", { className: "view-head" }, this.#summary, this.#tools), this.#tabs, this.#panel.node);
+    this.fill(element("h2", { className: "visually-hidden", tabIndex: -1 }, t("tabs.review")),
+      element("div", { className: "review-head" }, this.#queues.node, this.#tools), this.#summary, this.#done, this.#panel.node);
     this.#refresh();
   }
 
   #refresh() {
-    const hadFocus = [this.#tabs, this.#tools].some((part) => part.contains(document.activeElement));
-    this.#tabs.replaceChildren(...SECTIONS.map((section) => button("", [t(`cleanUp.sections.${section}`), " ",
-      element("span", { className: "badge" }, formatNumber(this.#items[section].filter(({ decided }) => !decided).length))],
-    () => this.#open(section), { "aria-pressed": String(section === this.#section), "data-section": section })));
+    const hadFocus = [this.#queues.node, this.#tools].some((part) => part.contains(document.activeElement));
+    const undo = this.#canUndo ? undoText({ kind: lastDone(this.#decisions)?.kind }) : t("edit.undo");
+    this.#queues.draw(countSections(Object.values(this.#items).flat()), this.#section);
+    this.#drawDone();
     this.#tools.replaceChildren(
       button("button small edits", [icon("undo", 18), t("edit.undo"), keyCap("U")], () => this.#undo(),
-        { disabled: !this.#canUndo }),
+        { disabled: !this.#canUndo, title: undo, "aria-label": undo }),
       button("button small edits", [icon("check", 18), t("cleanUp.acceptAll"), keyCap("A")], () => this.#acceptAll()),
       button("button small", [icon("folder", 18), t("cleanUp.free"), keyCap("F")], () => this.#showFreeSpace()));
     if (hadFocus) {
@@ -138,6 +142,12 @@ export class CleanUpView extends CollectionView {
     }
     this.#summarize();
     this.#drawItem();
+  }
+
+  /** The last question stays below, so that an answer can still be changed. */
+  #drawDone() {
+    const isDone = Object.values(this.#items).flat().every(({ decided }) => decided);
+    this.#done.replaceChildren(isDone ? this.#queues.donePanel(t("cleanUp.allDecided")) : "");
   }
 
   /** Set-aside images that are still in the collection. */
@@ -168,7 +178,7 @@ export class CleanUpView extends CollectionView {
   async #drawItem() {
     const item = this.#item;
     if (!item) {
-      this.#panel.showNone(t(`cleanUp.none.${this.#section}`));
+      this.#panel.showNone(this.#done.firstElementChild ? "" : t(`cleanUp.none.${this.#section}`));
     } else if (await this.attempt(() => this.#loadRecords(imagesOf(item))) && item === this.#item) {
       const shots = item.shots.map(({ images }) => images.flatMap((image) => this.#records.get(image) ?? []));
       this.#panel.show(this.#items[this.#section], this.#index, shots.filter(({ length }) => length > 0),
@@ -206,7 +216,7 @@ export class CleanUpView extends CollectionView {
       this.#open(section);
     } else {
       this.#go(this.#section, Math.max(0, Math.min(this.#index, items.length - 1)));
-      this.tell(t("cleanUp.allDecided"), { label: t("cleanUp.free"), act: () => this.#showFreeSpace() });
+      say(`${t("review.done")}. ${t("cleanUp.allDecided")}`);
     }
   }
 

@@ -83,7 +83,7 @@ export class ItemPanel {
   /** @param {string} text shown instead of an item */
   showNone(text) {
     this.#item = null;
-    this.node.replaceChildren(element("p", { className: "view-empty" }, text));
+    this.node.replaceChildren(element("p", { className: "view-empty", hidden: !text }, text));
   }
 
   /** @param {Item} item @param {number} count */

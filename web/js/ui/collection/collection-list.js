@@ -48,7 +48,7 @@ export class CollectionList extends HTMLElement {
 
   /** @param {api.Summary & {covers?: number[]}} collection */
   #item({ id, name, images, folder, role, owner, covers = [] }) {
-    const facts = [plural("wall.images", images), owner?.name, (role === "view" || role === "read") && t("kept.readOnly")];
+    const facts = [plural("wall.photos", images), owner?.name, (role === "view" || role === "read") && t("kept.readOnly")];
     return element("li", { className: "collection" },
       element("div", { className: `mosaic of-${covers.length}`, "aria-hidden": "true" },
         ...covers.map((image) => cover(api.previewUrl(id, image)))),

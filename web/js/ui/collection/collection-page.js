@@ -7,24 +7,27 @@ import { KeptCollection } from "../../collection/kept-collection.js";
 import { formatNumber, plural, t } from "../../i18n.js";
 import { sidecarOf } from "../../images/companions.js";
 import { sortOut } from "../../images/files.js";
+import { reasonOf } from "../../reason.js";
 import { areSnapshots } from "../../insight/dates.js";
-import { GROUPING, keep, kept, LAST_COLLECTION } from "../../insight/kept.js";
+import { keep, kept, LAST_COLLECTION } from "../../insight/kept.js";
 import { isRunning } from "../../insight/refinement.js";
 import { askForget, askNewFolder, askOptions, askSharing, askTextReading } from "./collection-dialogs.js";
+import { LISTS } from "../albums/lists.js";
 import { countText } from "../count-text.js";
 import { listenForFiles } from "../drop-area.js";
 import { button, element } from "../element.js";
+import { groupingsOf } from "../group-by.js";
 import { icon } from "../icons.js";
 import { say } from "../live.js";
-import { menuItem, menuOf } from "../menu.js";
 import "../notice-list.js";
 import { MANY_IMAGES } from "../progress-plan.js";
 import { renameInPlace } from "../rename-field.js";
 import { Results } from "../results-view.js";
 import { keptPlace } from "../route.js";
+import { openSettings, setting, settingsSection } from "../settings.js";
 import { siglipOffer } from "../siglip-offer.js";
 import { JobProgress } from "./job-progress.js";
-import { LibraryBar } from "./library-bar.js";
+import { LibraryBar, settingsButton } from "./library-bar.js";
 import { SearchField, suggestAlbums, suggestGroups, suggestPlacesAndDates } from "./search-field.js";
 import { stageText } from "../stage-text.js";
 import { WorkBar } from "./work-bar.js";
@@ -44,34 +47,26 @@ export const VIEWS = {
   search: () => import("../insight/search-view.js"),
   map: () => import("../insight/map-view.js"),
   "clean-up": () => import("../clean-up/clean-up-view.js"),
-  outliers: () => import("../insight/outliers-view.js"),
-  labels: () => import("../insight/labels-view.js"),
   review: () => import("../insight/review-view.js"),
   compare: () => import("../insight/comparison-view.js"),
 };
 
 /** Former addresses. @type {Record<string, string>} */
-const RENAMED = { duplicates: "clean-up" };
+const RENAMED = { duplicates: "clean-up", outliers: "review", labels: "review" };
+
+/** The tab of each view that has one. @type {Record<string, import("./library-bar.js").Tab>} */
+const TABS = { timeline: "photos", "": "groups", people: "groups", map: "groups", albums: "albums", review: "review", "clean-up": "review" };
 
 const POLL_MS = 4000; // polling interval for other clients' changes
 const SCROLL_MS = 300;
 const ADDED_GROUPS = 12; // groups listed after an upload
 const SCROLL = "scroll"; // the scroll position
-const THEMES = "themes"; // the last grouping of the tab Themes
 const NO_VIDEOS = "no-videos"; // the offer to include videos was declined
 
 /** @param {KeptCollection} collection */
 function showGroups(collection) {
   const results = new Results();
-  results.show(collection, collection.images, { offers: () => [siglipOffer()], groupings: {
-    shown: () => collection.grouping.settings,
-    existing: () => collection.groupings.map(({ settings }) => settings),
-    canAdd: !collection.isReadOnly,
-    hasDates: true,
-    classes: () => collection.asClasses,
-    review: () => collection.canReview && `#${collection.address}/review`,
-    choose: (wanted, isEdit) => collection.showBy(wanted, isEdit),
-  } });
+  results.show(collection, collection.images, { groupings: () => groupingsOf(collection) });
   return results;
 }
 
@@ -87,8 +82,8 @@ function groupByDefaultModel(collection) {
 /** @param {api.Grouping} grouping */
 const isByEvent = ({ settings }) => settings.strategy === "events";
 
-/** Whether neither the address nor an earlier visit says what to show. @param {KeptCollection} collection */
-const isUndecided = ({ id, address }) => location.hash === `#${address}` && kept(GROUPING, id, null) === null;
+/** Whether neither the address nor a user says what to show. @param {KeptCollection} collection */
+const isUndecided = ({ address, hasChosen }) => location.hash === `#${address}` && !hasChosen;
 
 /** @param {KeptCollection} collection */
 const awaitsGroups = ({ count, grouping }) => count === 0 || grouping.due;
@@ -163,7 +158,7 @@ export class CollectionPage extends HTMLElement {
     const life = this.#lifetime;
     this.#work.show(t("kept.opening"));
     try {
-      const collection = await KeptCollection.open(id, { signal: life.signal, grouping: kept(GROUPING, id, 0) });
+      const collection = await KeptCollection.open(id, { signal: life.signal });
       const first = await turnToEvents(collection) ? "events" : view;
       life.signal.throwIfAborted();
       this.#collection = collection;
@@ -172,8 +167,6 @@ export class CollectionPage extends HTMLElement {
       keep(LAST_COLLECTION, "", id);
       if (isUndecided(collection) && awaitsGroups(collection) && !collection.byEvent) {
         this.#decideAfterImport(collection, life.signal);
-      } else if (first !== "events") { // Older links to events have no "/events".
-        this.#noteGrouping(collection);
       }
       this.#write();
       await this.#showView(first);
@@ -279,11 +272,9 @@ export class CollectionPage extends HTMLElement {
     this.#view = view;
     this.#drawViews();
     if (view === "") {
-      this.#followTab(collection);
-    } else {
-      keep(GROUPING, collection.id, collection.grouping.id); // From here on, the user chooses the tabs.
+      await this.#followAddress(collection);
     }
-    if (view === before) {
+    if (view === before || view !== this.#view) {
       return;
     }
     if (before === "search") {
@@ -306,40 +297,34 @@ export class CollectionPage extends HTMLElement {
     }
   }
 
-  /** Themes and Events are one view with different groupings. @param {KeptCollection} collection */
-  async #followTab(collection) {
-    const wantsEvents = keptPlace()?.view === "events";
-    if (wantsEvents !== collection.byEvent) {
-      const fitting = collection.groupings.filter((one) => isByEvent(one) === wantsEvents);
-      const { settings } = fitting.find(({ id }) => id === kept(THEMES, collection.id, 0)) ?? fitting[0]
-        ?? { settings: { strategy: wantsEvents ? "events" : "auto" } };
-      this.#body.classList.add("switching");
-      await this.#try(() => collection.showBy(settings, false));
-      this.#body.classList.remove("switching");
+  /** A link may lead to the events, or to a group of another grouping than the chosen one. @param {KeptCollection} collection */
+  async #followAddress(collection) {
+    const place = new URLSearchParams(location.hash.split("?")[1]);
+    const group = place.get("group") ?? "";
+    if (keptPlace()?.view === "events" && !collection.byEvent) {
+      const showing = this.#try(() => collection.showBy({ strategy: "events" }, { isChoice: !collection.hasChosen }));
+      await Promise.race([showing, new Promise((resolve) => { collection.addEventListener("grouping", resolve, { once: true }); })]);
+    } else if (/^\d+$/.test(group) && !collection.cluster(group)) {
+      await this.#try(() => collection.showGroup(group));
+    } else if (place.has("theme") && !collection.hasThemes) {
+      await this.#try(() => collection.showBy({}, { isChoice: false }));
     }
+    this.#noteGrouping(collection);
   }
 
-  /** Sync the URL and the tabs with the current grouping. @param {KeptCollection} collection */
-  #noteGrouping({ id, grouping, byEvent, groupsAddress }) {
-    keep(GROUPING, id, grouping.id);
-    if (!byEvent) {
-      keep(THEMES, id, grouping.id);
-    }
+  /** Bring the address in line with the grouping that is shown. @param {KeptCollection} collection */
+  #noteGrouping({ byEvent, groupsAddress }) {
     if (keptPlace()?.view === (byEvent ? "" : "events")) {
       history.replaceState(history.state, "", location.hash.replace(/[^?]*/, `#${groupsAddress}`));
     }
-    this.#body.classList.remove("switching");
     this.#drawViews();
   }
 
   #drawViews() {
-    const collection = this.#collection;
-    const isMissing = (/** @type {string} */ view) => (view === "people" ? collection?.role !== "owner" && !collection?.hasPeople
-      : ["clean-up", "review"].includes(view) ? collection?.role === "view"
-        : ["", "events"].includes(view) && collection?.isReadOnly
-          && !collection.groupings.some((one) => isByEvent(one) === (view === "events")));
-    this.#bar.draw(keptPlace()?.view === "events" ? "events" : this.#view?.split("/")[0] ?? null,
-      (view) => (collection && !isMissing(view) ? `#${collection.address}${view && `/${view}`}` : null));
+    const [view = "none", list = ""] = this.#view?.split("/") ?? [];
+    const { address, groupsAddress, role } = this.#collection ?? {};
+    this.#bar.draw(Object.hasOwn(LISTS, list) ? "photos" : TABS[view], address === undefined ? {}
+      : { photos: `${address}/timeline`, groups: groupsAddress, albums: `${address}/albums`, review: role !== "view" && `${address}/review` });
   }
 
   /** @param {string} words */
@@ -361,32 +346,32 @@ export class CollectionPage extends HTMLElement {
     this.#bar.title.textContent = collection.name;
     this.#bar.names.title = collection.folder ?? "";
     document.title = `${collection.name} – Image Cluster AI`;
-    /** @type {(sign: "add"|"refresh"|"more", words: string, act: (() => void)|null) => any} */
-    const tool = (sign, words, act) => button("icon-button edits", icon(sign), act, { "aria-label": t(words), title: t(words) });
-    const more = tool("more", "kept.more", null);
-    this.#bar.tools.replaceChildren(collection.folder === null ? tool("add", "kept.add", () => this.#choose("files"))
-      : tool("refresh", "kept.update", () => this.#update()),
-    more, menuOf(more, { id: "kept-menu", label: t("kept.more"), items: () => this.#menuItems(collection) }));
+    const add = collection.folder === null
+      && button("icon-button edits", icon("add"), () => this.#choose("files"), { "aria-label": t("kept.add"), title: t("kept.add") });
+    this.#bar.tools.replaceChildren(add || "", settingsButton(() => openSettings(() => this.#settings(collection))));
     this.#drawWork();
   }
 
   /** @param {KeptCollection} collection */
-  #menuItems(collection) {
-    const { folder, role, grouping, videos } = collection;
-    const canFolder = folder === null && !this.querySelector(".choose-folder")?.hasAttribute("hidden");
-    /** @type {(words: string, act: () => void) => HTMLElement} */
-    const item = (words, act) => menuItem(t(words), act);
-    return [
-      ...(role === "owner" ? [item("share.menu", () => this.#try(askSharing))] : []),
-      item("kept.rename", () => this.#rename()),
-      ...(collection.hasClasses ? [] : [item("kept.options", () => this.#try(askOptions))]),
-      item("text.title", () => this.#try(askTextReading)),
-      ...(folder !== null && videos.available && !videos.enabled ? [item("videos.include", () => this.#includeVideos())] : []),
-      ...(grouping.settings.embeddings ? [item("kept.regroupDefault", () => groupByDefaultModel(collection))] : []),
-      ...(canFolder ? [item("kept.addFolder", () => this.#choose("folder"))] : []),
-      ...(folder !== null && role === "owner" ? [item("kept.relocate", () => this.#relocate())] : []),
-      ...(role === "owner" ? [item("kept.forgetMenu", () => this.#forget())] : []),
-    ];
+  #settings(collection) {
+    const { folder, role, grouping, videos, address, isReadOnly, hasClasses } = collection;
+    const [isOwner, isLinked] = [role === "owner", folder !== null];
+    const { text, lang } = reasonOf(collection);
+    /** @type {(applies: unknown, words: string, act: () => void) => HTMLElement|false} */
+    const edit = (applies, words, act) => Boolean(applies) && !isReadOnly && setting(t(words), act);
+    return [settingsSection(t("settings.collection"), [
+      edit(isLinked, "kept.update", () => this.#update()),
+      edit(!isLinked && !this.querySelector(".choose-folder[hidden]"), "kept.addFolder", () => this.#choose("folder")),
+      edit(true, "kept.rename", () => this.#rename()),
+      edit(isOwner, "share.menu", () => this.#try(askSharing)),
+      edit(true, "text.title", () => this.#try(askTextReading)),
+      edit(isLinked && videos.available && !videos.enabled, "videos.include", () => this.#includeVideos()),
+      edit(isLinked && isOwner, "kept.relocate", () => this.#relocate()),
+      edit(isOwner, "kept.forgetMenu", () => this.#forget())]),
+    settingsSection(t("settings.grouping"), [text !== "" && element("p", { className: "reason", lang }, text),
+      edit(!hasClasses, "kept.options", () => this.#try(askOptions)),
+      edit(grouping.settings.embeddings, "kept.regroupDefault", () => groupByDefaultModel(collection)),
+      setting(t("compare.title"), () => location.assign(`#${address}/compare`)), siglipOffer()])];
   }
 
   #drawWork() {
@@ -406,7 +391,7 @@ export class CollectionPage extends HTMLElement {
     const isReadOnly = collection?.isReadOnly ?? false;
     this.classList.toggle("read-only", isReadOnly);
     this.#bar.facts.textContent = collection === null ? ""
-      : [countText(collection.count, collection.videoIds.size || null), isReadOnly && t("kept.readOnly")]
+      : [countText(collection.count, collection.videoIds.size), isReadOnly && t("kept.readOnly")]
         .filter(Boolean).join(" · ");
     this.#body.classList.toggle("cutting", collection?.isCutting ?? false);
     const isEmpty = collection !== null && collection.size === 0 && collection.errors.length === 0;

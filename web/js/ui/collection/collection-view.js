@@ -2,14 +2,14 @@
 // The base class of a collection's views: loading, decisions and messages.
 
 import * as api from "../../api/collections.js";
-import { criterionOf } from "../../collection/criterion.js";
 import { capitalised } from "../../collection/group.js";
 import { t } from "../../i18n.js";
 import { ActionButtons } from "../action-buttons.js";
 import { targetOf } from "../action-table.js";
 import { Actions } from "../actions.js";
 import { button, element } from "../element.js";
-import { ExportProgress } from "../export-menu.js";
+import { openExport } from "../export-dialog.js";
+import { ExportProgress } from "../export-progress.js";
 import { icon } from "../icons.js";
 import { say } from "../live.js";
 import { showPicture } from "../picture-dialog.js";
@@ -136,12 +136,6 @@ export class CollectionView extends HTMLElement {
   showPicture(image, images = [image], words = "") {
     this.whole.images.learn(images);
     showPicture(this.actions, String(image.id), images.map(({ id }) => String(id)), words);
-  }
-
-  /** Prefers a grouping by content: a photo belongs to its event whatever it shows. */
-  get contentGrouping() {
-    const { groupings, grouping } = this.whole;
-    return groupings.find(({ settings }) => criterionOf(settings) === criterionOf({})) ?? grouping;
   }
 
   connectedCallback() {
@@ -272,10 +266,10 @@ export class CollectionView extends HTMLElement {
     return this.#exporting.run("zip", this.whole, this.whole.images, { only, title });
   }
 
-  /** Save the corrected dataset as a ZIP archive of class folders. @param {import("../../api/collections.js").DatasetQuery} query */
-  exportDataset(query) {
-    const samples = () => this.client.samples(this.collection.id, query);
-    return this.#exporting.run("zip", this.whole, this.whole.images, { samples, title: "dataset" });
+  /** Open the export dialog for the whole collection, with this view's decisions in it. */
+  async exportAll() {
+    await this.whole.catchUp();
+    openExport(this.actions, this.#exporting, {});
   }
 
   /** Undo the last decision and reload. @param {number} [decision] its id, if known */

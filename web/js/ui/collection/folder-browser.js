@@ -13,7 +13,7 @@ export const folderName = (path) => path.split("/").filter(Boolean).at(-1) ?? pa
 
 /** @param {import("../../api/collections.js").ImageCount} count */
 const countText = ({ images, partial }) =>
-  (partial && images === 0 ? "" : plural(partial ? "folders.atLeast" : "wall.images", images));
+  (partial && images === 0 ? "" : plural(partial ? "folders.atLeast" : "wall.photos", images));
 
 /**
  * Browse until `use` accepts a folder.

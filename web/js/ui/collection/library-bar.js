@@ -1,58 +1,38 @@
 // SPDX-License-Identifier: Apache-2.0
-// The bar above the photos: name, views, search and tools. Collections and unsaved results share it.
+// The bar at the top of the page. A collection's has its tabs and the search, a result's the two ways to go on.
 
 import { t } from "../../i18n.js";
 import { button, element } from "../element.js";
 import { icon } from "../icons.js";
-import { menuItem, menuOf } from "../menu.js";
-import { SearchField, suggestGroups } from "./search-field.js";
 
-/** Each view by the last part of its address, with the key of its name and its icon. */
-const TABS = /** @type {const} */ ([["", "themes.title", "alike"], ["events", "byEvent.title", "calendar"],
-  ["albums", "albums.title", "album"], ["people", "people.title", "person"], ["timeline", "timeline.title", "image"],
-  ["clean-up", "cleanUp.title", "bin"]]);
-const DATASET_VIEWS = ["review", "labels", "outliers", "compare", "map"];
-const WIDE_ONLY = "clean-up"; // A phone has this tab in the last one's menu, which is then called "Tools".
+/** @typedef {"photos"|"groups"|"albums"|"review"} Tab */
+
+const TABS = /** @type {const} */ ([["photos", "image"], ["groups", "alike"], ["albums", "album"], ["review", "check"]]);
+
+const logo = () => element("img", { src: "icon.svg", alt: "", width: 32, height: 32 });
+
+/** @param {() => void} open */
+export const settingsButton = (open) => button("icon-button", icon("options"), open, { "aria-label": t("settings.title"), title: t("settings.title") });
 
 export class LibraryBar {
   title = element("h1", { className: "kept-name", tabIndex: -1 });
   facts = element("p", { className: "hint" });
   names = element("div", { className: "kept-names" }, this.title, this.facts);
   tools = element("div", { className: "kept-tools" });
-  #home = element("a", { href: "#" }, element("img", { src: "icon.svg", alt: "", width: 32, height: 32 }));
+  #home = element("a", { href: "#" }, logo());
   #tabs = element("nav", { className: "kept-views" });
 
-  /** @param {SearchField} search */
+  /** @param {import("./search-field.js").SearchField} search */
   constructor(search) {
     this.search = search;
     this.node = element("div", { className: "kept-head" }, this.#home, this.names, this.#tabs, search.node, this.tools);
   }
 
-  /**
-   * @param {string|null} current the view that is shown
-   * @param {(view: string) => string|(() => void)|null} targetOf the address of a view, or what opens it;
-   *   null if it is not available
-   */
-  draw(current, targetOf) {
+  /** @param {Tab|undefined} current @param {Partial<Record<Tab, string|false>>} addresses of the tabs that this user has */
+  draw(current, addresses) {
     const focused = [...this.#tabs.children].findIndex((tab) => tab === document.activeElement);
-    const mark = (/** @type {boolean} */ isCurrent) => (isCurrent ? { "aria-current": "page" } : {});
-    const tabs = TABS.flatMap(([view, words, sign]) => {
-      const target = targetOf(view);
-      const content = [icon(sign), t(words)];
-      const properties = { className: view === WIDE_ONLY ? "wide-only" : "", ...mark(view === current) };
-      return typeof target === "string" ? element("a", { href: target, ...properties }, ...content)
-        : target ? button("", content, target, properties) : [];
-    });
-    const dataset = /** @type {HTMLButtonElement} */ (button("", [icon("options"), element("span", { className: "wide-only" }, t("kept.dataset")),
-      element("span", { className: "narrow-only" }, t("edit.tools"))], null,
-      { hidden: !targetOf("map"), ...mark(DATASET_VIEWS.includes(current ?? "")) }));
-    const isFolded = () => this.#tabs.querySelector(":scope > .wide-only")?.checkVisibility() === false;
-    const items = () => [...(isFolded() ? [WIDE_ONLY] : []), ...DATASET_VIEWS].filter(targetOf).map((view) => menuItem(
-      t(view === WIDE_ONLY ? "cleanUp.title" : `${view}.title`), () => {
-        const target = targetOf(view);
-        typeof target === "string" ? location.assign(target) : target?.();
-      }));
-    this.#tabs.replaceChildren(...tabs, dataset, menuOf(dataset, { id: "dataset-menu", label: t("kept.dataset"), items }));
+    this.#tabs.replaceChildren(...TABS.filter(([tab]) => addresses[tab]).map(([tab, sign]) =>
+      element("a", { href: `#${addresses[tab]}`, ...(tab === current && { "aria-current": "page" }) }, icon(sign), t(`tabs.${tab}`))));
     /** @type {HTMLElement|undefined} */ (this.#tabs.children[focused])?.focus();
     this.#tabs.ariaLabel = t("kept.views");
     this.#home.ariaLabel = this.#home.title = t("kept.all");
@@ -61,29 +41,12 @@ export class LibraryBar {
 }
 
 /**
- * The bar of an unsaved result. Whatever needs a collection offers to save it first.
- * @param {import("../../collection/collection.js").Collection} result
- * @param {import("../group-by.js").Groupings} groupings
- * @param {((view: string) => void)|null} save saves the result and opens that view; null without collections
+ * @param {HTMLElement} title
+ * @param {{restart: () => void, download: () => void, keep: (() => void)|null, settings: () => void}} acts keep: null without collections
  */
-export function unsavedBar(result, groupings, save) {
-  const bar = new LibraryBar(new SearchField((words) => save?.(`/search?${new URLSearchParams({ words })}`),
-    () => [suggestGroups(result, "#")]));
-  const current = result.byEvent ? "events" : "";
-  bar.title.textContent = t("last.title");
-  bar.facts.textContent = save && t("last.savingAdds");
-  bar.search.node.hidden = !save;
-  if (save) {
-    bar.tools.append(button("button small primary", t("kept.keep"), () => save(""), { "aria-label": t("kept.keepThis") }));
-  }
-  bar.draw(current, (view) => {
-    if (view === current) {
-      return "#groups";
-    }
-    if (view === "" || view === "events") {
-      return groupings.hasDates ? () => groupings.choose(view ? { strategy: "events" } : {}, false) : null;
-    }
-    return save && (() => save(`/${view}`));
-  });
-  return bar.node;
-}
+export const resultBar = (title, { restart, download, keep, settings }) => element("div", { className: "kept-head result-head" },
+  button("icon-button", logo(), restart, { "aria-label": t("wall.newProcess"), title: t("wall.newProcess") }), title,
+  element("div", { className: "result-actions" },
+    button("button primary", [icon("download", 18), t("export.download")], download),
+    keep && button("button", [icon("search", 18), t("kept.keepThis")], keep)),
+  settingsButton(settings));

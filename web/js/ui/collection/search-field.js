@@ -16,7 +16,7 @@ const PER_KIND = 3;
 const folded = (text) => ` ${text.normalize("NFD").replace(/\p{M}/gu, "").toLowerCase()}`;
 
 /**
- * The themes and groups that are shown.
+ * The headings and groups that are shown.
  * @param {{themes: {name: string}[], clusters: {key: string, title: string}[]}} collection
  * @param {string} prefix the start of their URLs
  * @returns {Suggestion[]}

@@ -99,7 +99,7 @@ export class ComparisonView extends CollectionView {
   }
 
   draw() {
-    const heading = element("h2", { className: "visually-hidden", tabIndex: -1 }, t("compare.title"));
+    const heading = element("h2", { className: "view-head", tabIndex: -1 }, t("compare.title"));
     const add = button("button small edits", [icon("add", 18), t("compare.add")], () => this.#ask());
     if (this.#groupings.length < 2) {
       this.fill(heading, element("div", { className: "view-empty" }, element("p", {}, t("compare.none")),
@@ -146,7 +146,7 @@ export class ComparisonView extends CollectionView {
     return after !== this.#groupings[0].id && button("button quiet small edits", t("compare.remove"), () =>
       this.attempt(async () => {
         await this.client.removeGrouping(this.collection.id, this.collection.revision, after);
-        await this.reload();
+        await Promise.all([this.reload(), this.whole.catchUp()]);
       }));
   }
 
@@ -170,7 +170,7 @@ export class ComparisonView extends CollectionView {
         element("div", {},
           side === "after" && into !== null && element("span", { className: "hint" }, t("compare.mergedInto")),
           group ? element("b", {}, titleOf(group)) : t(`compare.no-${side}`),
-          group && element("span", { className: "hint" }, plural("wall.images", group.images))));
+          group && element("span", { className: "hint" }, plural("wall.photos", group.images))));
     };
     return element("div", { className: "pair" }, half("before", before),
       element("span", { className: "pair-shared", title: plural("compare.shared", images) }, icon("arrow", 18),

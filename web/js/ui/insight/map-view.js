@@ -8,6 +8,8 @@ import { spacingOf, spread } from "../../insight/map-spread.js";
 import { pause } from "../../insight/slices.js";
 import { CollectionView, titleOf, viewOf } from "../collection/collection-view.js";
 import { button, element } from "../element.js";
+import { groupingsOf } from "../group-by.js";
+import { GroupsBar } from "../groups-bar.js";
 import { icon } from "../icons.js";
 import { say } from "../live.js";
 import { listenForGestures } from "./map-gestures.js";
@@ -26,7 +28,7 @@ const NAME_PX = 28; // room for labels at the top
 const PICTURES = 1500; // cached thumbnails
 const PICTURE_PX = 128;
 const MAX_DOWNLOADS = 12; // concurrent downloads
-const REDRAWING = ["move", "hide", "unhide", "undo", "redo", "elsewhere"]; // changes that move or remove points
+const REDRAWING = ["move", "hide", "unhide", "undo", "redo", "elsewhere", "level", "grown"]; // changes that move or remove points
 const DARK = matchMedia("(prefers-color-scheme: dark)");
 
 export class MapView extends CollectionView {
@@ -50,6 +52,8 @@ export class MapView extends CollectionView {
   #lasso = [];
   #draws = false;
   #frame = 0;
+  /** @type {GroupsBar|undefined} */
+  #bar;
   #peek = element("img", { className: "map-peek", alt: "", hidden: true });
   #observer = new ResizeObserver(() => {
     if (this.#isWhole) {
@@ -88,7 +92,9 @@ export class MapView extends CollectionView {
   connectedCallback() {
     super.connectedCallback();
     this.whole.addEventListener("change", (event) =>
-      REDRAWING.includes(/** @type {CustomEvent} */ (event).detail.kind) && this.reload(), { signal: this.life });
+      (REDRAWING.includes(/** @type {CustomEvent} */ (event).detail.kind) ? this.reload() : this.#bar?.draw()), { signal: this.life });
+    this.whole.addEventListener("grouping", () => this.reload(), { signal: this.life });
+    this.whole.addEventListener("level", () => this.#bar?.draw(), { signal: this.life });
     this.#observer.observe(this.#canvas);
     DARK.addEventListener("change", () => this.#takeScene(), { signal: this.life });
   }
@@ -102,7 +108,7 @@ export class MapView extends CollectionView {
 
   async load() {
     const { id } = this.collection;
-    const { id: grouping, settings } = this.contentGrouping;
+    const { id: grouping, settings } = this.whole.grouping;
     const how = { signal: this.life };
     const [{ places }, { groups }] = await Promise.all([
       this.client.map(id, { grouping }, how), this.client.allGroups(id, { ...how, grouping, members: 0 })]);
@@ -119,17 +125,15 @@ export class MapView extends CollectionView {
 
   draw() {
     const count = this.#points.length;
-    this.#canvas.setAttribute("aria-label", t("map.label", { images: plural("wall.images", count),
+    this.#canvas.setAttribute("aria-label", t("map.label", { images: plural("wall.photos", count),
       groups: plural("wall.groupCount", this.#names.length) }));
-    const heading = element("h2", { className: "visually-hidden", tabIndex: -1 }, t("map.title"));
-    if (count === 0) {
-      this.fill(heading, element("p", { className: "view-empty" }, t("map.none")));
-      return;
-    }
-    this.fill(heading, element("div", { className: "view-head" },
-      element("div", {}, element("p", { className: "view-lead" }, t("map.lead"))), this.#tools()),
-      element("div", { className: "map-frame" }, this.#canvas, this.#peek),
-      element("p", { className: "hint keys-hint" }, t("map.keys")));
+    const focused = [...this.#bar?.node.querySelectorAll("button, input") ?? []].findIndex((node) => node === document.activeElement);
+    this.#bar = new GroupsBar(this.actions, groupingsOf(this.whole), {});
+    this.fill(this.#bar.node, ...(count === 0 ? [element("p", { className: "view-empty" }, t("map.none"))]
+      : [element("div", { className: "map-frame" }, this.#canvas, this.#peek, this.#tools()),
+        element("p", { className: "hint" }, t("map.lead"), " ", element("span", { className: "keys-hint" }, t("map.keys")))]));
+    this.#bar.draw();
+    /** @type {HTMLElement|undefined} */ (this.#bar.node.querySelectorAll("button, input")[focused])?.focus();
     this.actions.noteShown();
     this.#takeScene();
   }

@@ -1,18 +1,22 @@
 // SPDX-License-Identifier: Apache-2.0
-// <ic-review>: asks about the images and classes of a grouping by category, which learns from each answer.
+// <ic-review>: asks about the doubtful photos of the grouping that is shown. The user's own groups learn from each
+// answer, and can also be checked group by group.
 
+import { criterionName } from "../../collection/criterion.js";
 import { Review } from "../../collection/review.js";
-import { plural, t } from "../../i18n.js";
-import { viewOf } from "../collection/collection-view.js";
+import { formatNumber, plural, t } from "../../i18n.js";
+import { CollectionView, viewOf } from "../collection/collection-view.js";
+import { QueueBar } from "../collection/queue-bar.js";
 import { button, element } from "../element.js";
 import { tickGrid } from "../export-dialog.js";
+import { groupingsOf } from "../group-by.js";
 import { icon } from "../icons.js";
 import { say } from "../live.js";
-import { askToMerge } from "../move-dialog.js";
-import { FOLLOWERS } from "../route.js";
+import { askClass, askToMerge } from "../move-dialog.js";
+import { askMyGroups } from "../my-groups.js";
+import { FOLLOWERS, keptPlace } from "../route.js";
 import { askName } from "../sheet.js";
 import { listenForKeys } from "../shortcuts.js";
-import { formatChance, LabellingView } from "./labels-view.js";
 
 /**
  * @typedef {import("../../api/collections.js").ClassQuestion} Question
@@ -23,9 +27,13 @@ import { formatChance, LabellingView } from "./labels-view.js";
 const TABS = ["images", "grid", "pairs", "unsorted"];
 const PRELOADED = 3; // questions
 const GRID_IMAGES = 40;
+const EXAMPLES = 4;
 const PART_EXAMPLES = 12;
 /** @type {Record<string, string>} */
-const KEY_SIGNS = { ArrowRight: "→", Backspace: "⌫", Enter: "↵" };
+const KEY_SIGNS = { ArrowRight: "→", Backspace: "⌫", Enter: "↵", Delete: "Del" };
+
+/** An estimate is never 100 %. @param {number} chance */
+const formatChance = (chance) => formatNumber(Math.min(chance, 0.99), { style: "percent" });
 
 /** A button that its key presses. @type {(key: string, words: string, act: () => unknown, style?: string) => HTMLElement} */
 const keyButton = (key, words, act, style = "edits") => button(`button ${style}`,
@@ -34,8 +42,8 @@ const keyButton = (key, words, act, style = "edits") => button(`button ${style}`
 /** @param {...(HTMLElement|false)} buttons */
 const tools = (...buttons) => element("div", { className: "view-tools" }, ...buttons);
 
-class ReviewView extends LabellingView {
-  #review = /** @type {Review} */ (/** @type {unknown} */ (null)); // until there are classes
+class ReviewView extends CollectionView {
+  #review = /** @type {Review} */ (/** @type {unknown} */ (null)); // until there are groups
   #tab = TABS[0];
   #group = -1; // the class of the grid
   /** @type {Panel|null} null while it is loading */
@@ -43,7 +51,14 @@ class ReviewView extends LabellingView {
   #turn = 0; // counts the panels, so that a late one is dropped
   /** @type {Map<number, HTMLImageElement>} */
   #photos = new Map();
-  #tabs = element("div", { className: "clean-up-tabs", role: "group" });
+  #asksAll = false; // The user goes on after the doubtful photos.
+  /** @type {QueueBar} */
+  #queues = new QueueBar(this, (queue) => {
+    queue === "doubtful" && this.#next("images");
+    return queue === "doubtful";
+  });
+  #tabs = element("div", { className: "review-modes", role: "group" });
+  #undoButton = element("span");
   #progress = element("p", { className: "review-progress" });
   #last = element("p", { className: "hint review-last" });
   #body = element("div", { className: "review-body", tabIndex: -1 });
@@ -55,36 +70,53 @@ class ReviewView extends LabellingView {
     addEventListener("keydown", (event) => this.#onKey(event), { signal });
     addEventListener("beforeunload", (event) => this.#review?.waiting.length && event.preventDefault(), { signal });
     this.whole.addEventListener("change", () => !this.#review && this.ariaBusy !== "true" && this.reload(), { signal });
+    this.whole.addEventListener("grouping", () => this.reload(), { signal });
     signal.addEventListener("abort", () => this.whole.catchUp());
   }
 
   async load() {
     const { whole } = this;
-    const classes = whole.groupings.find(({ settings }) => settings.classes_from);
-    if (!whole.byCategory && classes) {
-      await whole.showBy(classes.settings, false);
+    const counted = this.#queues.countOthers("sections");
+    if (whole.grouping.due) {
+      return;
     }
-    this.life.throwIfAborted();
-    if (whole.byCategory && (whole.clusters.length > 0 || !whole.grouping.due)) {
-      const review = new Review(whole);
-      await review.refresh();
-      review.addEventListener("change", () => this.#drawState(), { signal: this.life });
-      this.#review = review;
+    const review = await new Review(whole).refresh();
+    review.addEventListener("change", () => this.#drawState(), { signal: this.life });
+    [this.#review, this.#panel] = [review, null];
+    if (keptPlace()?.view === "labels" && !whole.mine && !whole.isReadOnly && (await whole.folderLabels()).labels > 1) {
+      askMyGroups(groupingsOf(whole).starts, { from: "folders" }); // That former view checked the folders.
+    } else if (review.doubts.length === 0 && !review.learns) {
+      await counted;
+      this.life.throwIfAborted();
+      this.#queues.next && location.replace(this.#queues.addressOf(this.#queues.next));
     }
   }
 
   draw() {
-    const heading = element("h2", { className: "visually-hidden" }, t("review.title"));
+    const heading = element("h2", { className: "visually-hidden" }, t("tabs.review"));
     if (!this.#review) {
-      this.fill(heading, this.whole.grouping.due ? element("p", { className: "view-empty" }, t("kept.comes")) : this.offerClasses());
+      this.fill(heading, element("p", { className: "view-empty" }, t("kept.comes")));
       return;
     }
-    this.#tabs.replaceChildren(...TABS.map((tab) => button("", "", () => this.#next(tab))));
-    this.fill(heading, element("div", { className: "review-head" }, this.#tabs, this.#progress,
-      tools(keyButton("Backspace", t("edit.undo"), () => this.#undo(), "small edits"),
-        element("a", { className: "button small", href: `#${this.whole.address}`, "aria-label": t("review.finish") },
-          icon("download", 18), element("span", {}, t("review.finish"))))), this.#body, this.#last);
+    this.#tabs.replaceChildren(...TABS.map((tab) => button("jump", "", () => this.#next(tab))));
+    this.#undoButton = keyButton("Backspace", t("edit.undo"), () => this.#undo(), "small edits");
+    this.fill(heading, element("div", { className: "review-head" }, this.#queues.node, this.#progress, this.#tabs, this.#undoButton),
+      this.#body, this.#last);
     this.#panel ? this.#show(this.#panel) : this.#next();
+  }
+
+  /** @param {number} id @param {number[]} others those to browse */
+  #enlarge(id, others = [id]) {
+    return this.attempt(async () => {
+      const found = await this.imagesOf(others);
+      found.filter((one) => one.id === id).forEach((one) => this.showPicture(one, found));
+    });
+  }
+
+  /** @param {string} title @param {number[]} images */
+  #examples(title, images) {
+    return element("figure", { className: "doubt-examples" }, element("figcaption", { title }, title),
+      ...images.map((id, i) => button("", this.preview(id), () => this.#enlarge(id, images), { "aria-label": `${title}: ${i + 1}` })));
   }
 
   /** @param {KeyboardEvent} event */
@@ -107,12 +139,22 @@ class ReviewView extends LabellingView {
 
   /** Update what surrounds the question, and preload the pictures of the next ones. */
   #drawState() {
-    const { state: { images, confirmed, errors_left: errors, pairs, unsorted }, questions } = this.#review;
-    this.#progress.textContent = [t("review.confirmed", { confirmed, images }),
-      errors !== null && plural("review.errors", errors)].filter(Boolean).join("\n");
-    [0, 0, pairs.length, unsorted].forEach((count, i) => Object.assign(this.#tabs.children[i],
-      { textContent: t(`review.tab.${TABS[i]}`) + (count ? ` (${count})` : ""), ariaPressed: TABS[i] === this.#tab }));
+    const { state: { images, confirmed, pairs, unsorted }, doubts, learns, steps } = this.#review;
+    const questions = this.#questions;
+    const step = steps.at(-1);
+    const undo = step ? t("edit.undoWhat", { what: step.words }) : t("edit.undo");
+    this.#queues.draw({ doubtful: doubts.length }, "doubtful");
+    this.#progress.textContent = [t("review.of", { name: criterionName(this.whole.grouping.settings) }),
+      learns && t("review.confirmed", { confirmed, images })].filter(Boolean).join("\n");
+    this.#tabs.hidden = !learns;
+    [null, null, pairs.length, unsorted].forEach((count, i) => Object.assign(this.#tabs.children[i], { hidden: count === 0 && TABS[i] !== this.#tab,
+      textContent: t(`review.tab.${TABS[i]}`) + (count ? ` (${count})` : ""), ariaPressed: TABS[i] === this.#tab }));
+    Object.assign(this.#undoButton, { disabled: !step, title: undo, ariaLabel: undo });
     this.#photos = new Map(questions.slice(0, PRELOADED + 1).map(({ image }) => [image, this.#photoOf(image)]));
+  }
+
+  get #questions() {
+    return this.#asksAll ? this.#review.questions : this.#review.doubts;
   }
 
   /** @param {number} id */
@@ -165,7 +207,7 @@ class ReviewView extends LabellingView {
   async #save(decision, words, question) {
     const note = this.#note(words);
     try {
-      const { followers = [] } = await this.#review.decide(decision, question);
+      const { followers = [] } = await this.#review.decide(decision, words, question);
       if (followers.length > 0) {
         note.append(". ", element("a", { href: `#${this.whole.address}?group=${FOLLOWERS}`,
           onclick: () => this.whole.showFollowers(followers) }, plural("review.followers", followers.length)));
@@ -210,11 +252,21 @@ class ReviewView extends LabellingView {
   }
 
   #nothingLeft() {
-    const { skipped } = this.#review;
-    return [element("p", { className: "view-empty" }, t("review.done"), " ", skipped.size > 0 && button("button small", t("review.again"), () => {
-      skipped.clear();
+    const { skipped, questions, learns } = this.#review;
+    const { whole } = this;
+    /** @type {(words: string, act: () => void) => HTMLElement} */
+    const goOn = (words, act) => button("button", t(words), () => {
+      act();
       this.#next();
-    }))];
+    });
+    const again = skipped.size > 0 && goOn("review.again", () => skipped.clear());
+    if (this.#tab !== "images" && (again || this.#questions.length > 0)) {
+      return [element("p", { className: "view-empty" }, t("review.nothingHere"), " ", again)];
+    }
+    this.#tab = "images";
+    return [this.#queues.donePanel(t("review.doneWhy"), again, questions.length > 0 && goOn("review.goOn", () => { this.#asksAll = true; }),
+      !learns && !whole.mine && !whole.isReadOnly && !whole.byEvent && button("button", t("mine.take"), () => askMyGroups(groupingsOf(whole).starts)),
+      whole.asideCount > 0 && element("a", { className: "button", href: `#${whole.address}/clean-up` }, plural("kept.asideCount", whole.asideCount)))];
   }
 
   // ---- Classes ----
@@ -254,7 +306,7 @@ class ReviewView extends LabellingView {
     const choice = Object.assign(keyButton(String(index + 1), "", choose, "review-choice"), { disabled: this.whole.isReadOnly });
     choice.append(element("b", {}, label), " ", element("span", { className: "hint" }, detail));
     return element("div", { className: "review-class" }, choice, this.#renameButton(group, index === 0),
-      this.examples(t("labels.typical", { label }), this.#review.classOf(group)?.examples.filter((id) => id !== asked) ?? []));
+      this.#examples(t("review.typical", { label }), this.#review.classOf(group)?.examples.filter((id) => id !== asked).slice(0, EXAMPLES) ?? []));
   }
 
   /** Images to untick, and a button that takes the rest. @param {number[]} images @param {string} words @param {(ticked: number[]) => unknown} take */
@@ -284,29 +336,33 @@ class ReviewView extends LabellingView {
 
   /** @returns {Panel|undefined} */
   #imagePanel() {
-    const [question] = this.#review.questions;
+    const [question] = this.#questions;
     if (!question) {
       return undefined;
     }
-    const { image } = question;
+    const { image, now } = question;
     const likely = question.likely.filter(({ group }) => this.#review.classOf(group));
     const photo = this.#photoOf(image);
+    /** @type {(one: Question["likely"][0]) => string} */
+    const detailOf = ({ group, chance }) => (chance === undefined ? t(group === now ? "review.now" : "review.closer") : formatChance(chance));
     /** @type {(where: Partial<Decision>, title: string) => void} */
-    const answer = (where, title) => this.#answer({ kind: "gather", images: [image], ...where }, t("review.answered", { title }), question);
+    const answer = (where, title) => this.#answer({ kind: where.group === (now ?? -1) && !this.#review.learns ? "fits" : "gather", images: [image], ...where },
+      t("review.answered", { title }), question);
     const type = async () => {
-      const text = await this.askClassOf(image, t("review.which"), this.#review.names);
+      const text = await askClass(element("span", { className: "class-question" }, this.preview(image), t("review.which")), this.#review.names);
       text && answer({ into: "new", text }, text);
     };
-    say(`${t("review.which")} ${likely.map(({ group, chance }, i) => `${i + 1}: ${this.#nameOf(group)}, ${formatChance(chance)}.`).join(" ")}`, { also: true });
+    say(`${t("review.which")} ${likely.map((one, i) => `${i + 1}: ${this.#nameOf(one.group)}, ${detailOf(one)}.`).join(" ")}`, { also: true });
     return () => {
       const choices = element("div", { className: "review-choices", inert: !photo.complete && !photo.naturalWidth },
-        ...likely.map(({ group, chance }, i) => this.#classCard(group, i, formatChance(chance), () => answer({ group }, this.#nameOf(group)), image)),
-        tools(keyButton("/", t("labels.another"), type), keyButton("0", t("review.none"), () => answer({ into: "none" }, t("review.none"))),
-          this.#skipButton(image)),
+        element("h3", {}, t("review.which")),
+        ...likely.map(({ group }, i) => this.#classCard(group, i, detailOf(likely[i]), () => answer({ group }, this.#nameOf(group)), image)),
+        tools(keyButton("/", t("review.another"), type), keyButton("0", t("review.none"), () => answer({ into: "none" }, t("review.none"))),
+          keyButton("Delete", t("cleanUp.setAside"), () => answer({ kind: "cull" }, t("cleanUp.setAside"))), this.#skipButton(image)),
         element("p", { className: "hint keys-hint edits" }, t("review.keys")));
       photo.onload = photo.onerror = () => choices.removeAttribute("inert"); // Nobody can judge a picture before it shows.
       return [element("div", { className: "review-question", "data-image": image },
-        button("doubt-picture", photo, () => this.enlarge(image), { "aria-label": t("review.enlarge") }), choices)];
+        button("doubt-picture", photo, () => this.#enlarge(image), { "aria-label": t("review.enlarge") }), choices)];
     };
   }
 
@@ -331,12 +387,12 @@ class ReviewView extends LabellingView {
     };
     const ids = review.state.classes.map(({ id }) => id);
     return () => [
-      tools(element("select", { className: "select", "aria-label": t("review.class"), onchange: (/** @type {any} */ { target }) => open(Number(target.value)) },
+      tools(element("select", { className: "select", "aria-label": t("lightbox.group"), onchange: (/** @type {any} */ { target }) => open(Number(target.value)) },
         ...review.state.classes.map(({ id, size, confirmed }) =>
           element("option", { value: id, selected: id === group }, `${this.#nameOf(id)} (${confirmed}/${size})`))),
       this.#renameButton(group, true),
       Number(review.classOf(group)?.size) > 1 && button("button edits", t("review.split"), () => this.#fetchNext(() => this.#splitPanel(group)))),
-      element("p", { className: "hint" }, t(members.length > 0 ? "review.untick" : "review.done")), grid,
+      element("p", { className: "hint" }, t(members.length > 0 ? "review.untick" : "review.nothingHere")), grid,
       tools(members.length > 0 && submit, keyButton("ArrowRight", t("review.nextClass"), () => open(ids[ids.indexOf(group) + 1] ?? ids[0]), ""))];
   }
 
@@ -344,8 +400,8 @@ class ReviewView extends LabellingView {
   async #splitPanel(group) {
     const [stay, leave] = await this.client.reviewParts(this.whole.id, { grouping: this.whole.grouping.id, group });
     /** @type {(title: string, images: number[]) => HTMLElement} */
-    const part = (title, images) => this.examples(`${title} (${images.length})`, images.slice(0, PART_EXAMPLES));
-    return leave && (() => [element("div", { className: "review-pair" }, part(this.#nameOf(group), stay), part(t("review.newClass"), leave)),
+    const part = (title, images) => this.#examples(`${title} (${images.length})`, images.slice(0, PART_EXAMPLES));
+    return leave && (() => [element("div", { className: "review-pair" }, part(this.#nameOf(group), stay), part(t("edit.newGroup"), leave)),
       tools(keyButton("Enter", plural("review.makeClass", leave.length), () => this.#makeClass(leave), "primary"),
         button("button", t("edit.cancel"), () => this.#next()))]);
   }
@@ -357,7 +413,7 @@ class ReviewView extends LabellingView {
     pair && say(`${t("review.same")} ${pair.map((group, i) => `${i + 1}: ${this.#nameOf(group)}.`).join(" ")}`, { also: true });
     return pair && (() => [element("p", {}, t("review.same")),
       element("div", { className: "review-pair" }, ...pair.map((group, i) =>
-        this.#classCard(group, i, plural("wall.images", review.classOf(group)?.size), () => this.#merge(group, pair[1 - i])))),
+        this.#classCard(group, i, plural("wall.photos", review.classOf(group)?.size), () => this.#merge(group, pair[1 - i])))),
       tools(keyButton("0", t("review.differ"), () => this.#answer({ kind: "differ", group: pair[0], groups: [pair[1]] }, t("kept.noted.differ"))),
         this.#skipButton(pair.join()))]);
   }

@@ -74,6 +74,8 @@ export class SearchView extends CollectionView {
   #facets;
   #reach = FIRST_REACH;
   #showMore = button("button", "", () => this.#loadMoreHits(), { hidden: true });
+  #takesWeaker = /** @type {HTMLInputElement} */ (element("input", { type: "checkbox", onchange: () => this.actions.noteShown() }));
+  #weakerLine = element("label", { className: "check hint find-weaker", hidden: true });
   #count = element("p", { className: "found", role: "status" });
   #note = element("p", { className: "hint find-note" });
   #unknown = element("p", { className: "hint find-unknown" });
@@ -107,8 +109,8 @@ export class SearchView extends CollectionView {
   shown() {
     const images = this.#isStale ? [] : this.#page.images;
     const idsOf = (/** @type {Image[]} */ some) => some.map(({ id }) => String(id));
-    return { ids: idsOf(images), matches: idsOf(images.filter(({ match }) => match !== "weak")), title: capitalised(this.#words),
-      focused: focusedIn(this.#grid), complete: () => this.#loadAll() };
+    return { ids: idsOf(images), matches: idsOf(images.filter(({ match }) => match !== "weak" || this.#takesWeaker.checked)),
+      title: capitalised(this.#words), focused: focusedIn(this.#grid), complete: () => this.#loadAll() };
   }
 
   connectedCallback() {
@@ -227,9 +229,10 @@ export class SearchView extends CollectionView {
         cell.classList.toggle("selected", selected);
         cell.querySelector(".tick")?.setAttribute("aria-checked", String(selected));
       } });
+    this.#weakerLine.replaceChildren(this.#takesWeaker, t("find.withWeaker"));
     this.fill(
       element("h2", { className: "visually-hidden", tabIndex: -1 }, t("find.title")),
-      element("div", { className: "find-status" }, this.#chips.node, this.#likeness, this.#count, this.#pending,
+      element("div", { className: "find-status" }, this.#chips.node, this.#likeness, this.#count, this.#pending, this.#weakerLine,
         this.#showBetter, element("span", { className: "toolbar-actions" },
           this.viewButtons({ room: [0, 2] }),
           button("icon-button", icon("camera"), () => file.click(),
@@ -523,9 +526,9 @@ export class SearchView extends CollectionView {
     const isByLikeness = this.#example || (this.#isTextSearch && !isByDate);
     this.#chips.show(understood);
     this.#note.hidden = !this.#words || this.#hasTextModel;
-    this.#note.replaceChildren(t("find.noWords"), " ", element("code", {}, "image-cluster-ai models"),
+    this.#note.replaceChildren(t("find.noWords"),
       ...(this.#offersTextModel ? [" ", button("button small", t("models.get"), () => this.#chooseTextModel())] : []));
-    const videos = this.whole.videoIds.size || null;
+    const videos = this.whole.videoIds.size;
     const count = found === 0 ? t("find.none")
       : isByLikeness ? plural("find.alike", found)
         : found === total ? countText(total, videos) : plural(videos ? "find.countItems" : "find.count", found, { total });
@@ -560,6 +563,7 @@ export class SearchView extends CollectionView {
     } else {
       this.#progress.hide();
     }
+    this.#weakerLine.hidden = !this.#page.images.some(({ match }) => match === "weak");
     this.#unknown.hidden = unknownWords.length === 0;
     this.#unknown.textContent = t("find.unknown", { words: unknownWords.join(", ") });
     this.#pending.textContent = pending > 0 ? plural("find.pending", pending) : "";

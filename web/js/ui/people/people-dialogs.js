@@ -45,7 +45,7 @@ export function askQuestions(view) {
   let question;
   const keyOf = (/** @type {typeof question} */ one) => `${one?.person.id} ${one?.other.id}`;
   const side = (/** @type {Person} */ person) => element("div", {},
-    element("p", {}, element("b", {}, nameOf(person)), ` · ${plural("wall.images", person.images)}`),
+    element("p", {}, element("b", {}, nameOf(person)), ` · ${plural("wall.photos", person.images)}`),
     ...person.examples.map((face) => portrait(view, face)));
   async function next() {
     /** @type {{questions: typeof question[]}} */

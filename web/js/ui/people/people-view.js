@@ -6,6 +6,7 @@ import { formatLength, plural, t } from "../../i18n.js";
 import { knownDate } from "../../insight/dates.js";
 import { CollectionView, viewOf } from "../collection/collection-view.js";
 import { button, element } from "../element.js";
+import { GroupBy, groupingsOf } from "../group-by.js";
 import { icon } from "../icons.js";
 import { menuItem, menuOf } from "../menu.js";
 import { focusedIn } from "../photo-grid.js";
@@ -30,7 +31,7 @@ export class PeopleView extends CollectionView {
   #images = [];
   #showsHidden = false;
   #grid = new VirtualGrid();
-  #progress = element("p", { className: "view-lead" });
+  #progress = element("p", { className: "hint" });
 
   constructor() {
     super();
@@ -92,9 +93,15 @@ export class PeopleView extends CollectionView {
     } else if (this.#state.enabled) {
       this.#drawPeople();
     } else {
-      this.fill(element("div", { className: "view-empty" }, element("h2", {}, t("people.offer")), element("p", {}, t("people.offerWhy")),
+      this.fill(this.#toolbar(), element("div", { className: "view-empty" }, element("h2", {}, t("people.offer")), element("p", {}, t("people.offerWhy")),
         element("div", { className: "view-tools" }, button("button primary", t("people.on"), () => this.#switch({ enabled: true })))));
     }
+  }
+
+  /** @param {...(HTMLElement|false)} parts */
+  #toolbar(...parts) {
+    const groupings = groupingsOf(this.whole, () => this.isConnected && location.assign(`#${this.whole.groupsAddress}`));
+    return element("div", { className: "toolbar" }, new GroupBy(groupings, { isPeople: true }).node, ...parts);
   }
 
   /** @param {{enabled?: boolean, shared?: boolean}} body */
@@ -143,7 +150,7 @@ export class PeopleView extends CollectionView {
 
   #drawPeople() {
     const { people, shared } = this.#state;
-    const more = /** @type {HTMLButtonElement} */ (button("icon-button", icon("options"), null, { "aria-label": t("people.options") }));
+    const more = /** @type {HTMLButtonElement} */ (button("icon-button", icon("more"), null, { "aria-label": t("people.options") }));
     const items = () => [
       menuItem(t(this.#showsHidden ? "people.withoutHidden" : "people.withHidden"), () => {
         this.#showsHidden = !this.#showsHidden;
@@ -153,14 +160,14 @@ export class PeopleView extends CollectionView {
         menuItem(t("people.off"), () => confirmOff(() => this.#switch({ enabled: false })))] : []];
     this.#writeProgress();
     this.fill(element("h2", { className: "visually-hidden" }, t("people.title")),
-      element("div", { className: "view-head" }, this.#progress, element("div", { className: "view-tools" },
+      this.#toolbar(this.#progress, element("div", { className: "toolbar-actions" },
         people.length > 0 && button("button small edits", t("people.question"), () => askQuestions(this)),
         more, menuOf(more, { id: "people-menu", label: t("people.options"), items }))),
       element("ul", { className: "people" }, ...people.filter(({ hidden }) => this.#showsHidden || !hidden).map((person) =>
         element("li", { className: "person" },
           element("a", { href: this.#addressOf(person.id), "aria-label": nameOf(person) }, portrait(this, person.cover)),
           this.#name(person),
-          element("p", { className: "hint" }, plural("wall.images", person.images), person.hidden && ` · ${t("kept.hidden")}`)))));
+          element("p", { className: "hint" }, plural("wall.photos", person.images), person.hidden && ` · ${t("kept.hidden")}`)))));
   }
 
   /** @param {Person} person */

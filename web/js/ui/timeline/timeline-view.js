@@ -7,11 +7,13 @@ import { dateLocale, language, t } from "../../i18n.js";
 import { keep, kept } from "../../insight/kept.js";
 import { formatPeriod, Timeline } from "../../insight/timeline.js";
 import { Actions } from "../actions.js";
+import { LISTS } from "../albums/lists.js";
 import { titleOf } from "../collection/collection-view.js";
 import { element } from "../element.js";
 import { icon } from "../icons.js";
 import { LightBox } from "../light-box.js";
 import { focusedIn, photoGrid } from "../photo-grid.js";
+import { hiddenSwitch } from "../results-view.js";
 import { Route } from "../route.js";
 import { Scrubber } from "./scrubber.js";
 
@@ -44,6 +46,7 @@ class TimelineParts {
   #jumpedTo = null;
   #jumpedY = 0;
   #empty = element("p", { className: "view-empty" }, t("kept.looking"));
+  #lists = element("div", { className: "jumps photo-lists" });
   #scrubber = new Scrubber({ toMonth: (month) => this.#jumpTo(month),
     toShare: (share) => this.#grid.scrollToOffset(share * this.#grid.layout.height) });
 
@@ -65,10 +68,10 @@ class TimelineParts {
     this.#lightBox = new LightBox(actions);
     this.#grid = photoGrid(actions, { open: (image) => actions.route.go({ image }),
       describe: (id) => this.#describe(id) });
-    this.#grid.configure({ label: t("timeline.title"), headings: () => this.#headings() });
+    this.#grid.configure({ label: t("tabs.photos"), headings: () => this.#headings() });
     this.#scrubber.node.hidden = true;
-    this.nodes = [element("h2", { className: "visually-hidden", tabIndex: -1 }, t("timeline.title")),
-      this.#empty, element("div", { className: "timeline-body" }, this.#grid, this.#scrubber.node),
+    this.nodes = [element("h2", { className: "visually-hidden", tabIndex: -1 }, t("tabs.photos")),
+      this.#lists, this.#empty, element("div", { className: "timeline-body" }, this.#grid, this.#scrubber.node),
       actions.dock.node, this.#lightBox.node];
     this.#listen();
     this.#load();
@@ -78,6 +81,7 @@ class TimelineParts {
     const [actions, signal] = [this.#actions, this.#signal];
     actions.route.addEventListener("change", () => this.#go(), { signal });
     this.#collection.addEventListener("change", () => this.#load(), { signal });
+    this.#collection.addEventListener("images", () => this.#drawLists(), { signal });
     addEventListener("scroll", () => this.#scrolled(), { signal, passive: true });
     addEventListener("pagehide", () => this.#savePosition(), { signal });
     const resized = new ResizeObserver(() => this.#resized());
@@ -95,10 +99,11 @@ class TimelineParts {
   async #load() {
     const collection = this.#collection;
     const turn = ++this.#loads;
+    this.#drawLists();
     const grouping = collection.groupings.find(({ settings }) => settings.strategy === "events")?.id;
     const how = { signal: this.#signal };
     try {
-      const [{ periods }, events] = await Promise.all([api.timeline(collection.id, { grouping, language }, how),
+      const [{ periods }, events] = await Promise.all([api.timeline(collection.id, { grouping, language, hidden: collection.showsHidden }, how),
         grouping ? api.allGroups(collection.id, { ...how, grouping, members: 0 }) : null]);
       if (turn === this.#loads && !this.#signal.aborted) {
         this.#titles = new Map(events?.groups.filter(({ name }) => name).map((group) => [group.id, titleOf(group)]));
@@ -118,6 +123,14 @@ class TimelineParts {
   }
 
   // ---- Drawing ----
+
+  /** The ways to the favourites, the videos and the hidden photos. */
+  #drawLists() {
+    const collection = this.#collection;
+    const links = Object.entries(LISTS).filter(([key]) => key !== "videos" || collection.videoIds.size > 0)
+      .map(([key, { sign, words }]) => element("a", { className: "jump", href: `#${collection.address}/albums/${key}` }, icon(sign, 16), t(words)));
+    this.#lists.replaceChildren(...links, hiddenSwitch(collection) || "");
+  }
 
   /** @param {Timeline} timeline */
   #draw(timeline) {

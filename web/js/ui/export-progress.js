@@ -1,0 +1,89 @@
+// SPDX-License-Identifier: Apache-2.0
+// The bar that says how far an export is, with a button to stop it.
+
+import { exportAs } from "../export/export.js";
+import { plural, t } from "../i18n.js";
+import { button, element } from "./element.js";
+import { icon } from "./icons.js";
+import { say } from "./live.js";
+
+/** @param {NonNullable<Awaited<ReturnType<typeof exportAs>>>} made */
+function outcome({ name, leftOut, renamed, stills, twins }) {
+  return [t("edit.exported", { name }),
+    leftOut.length > 0 && plural("edit.leftOut", leftOut.length, { first: leftOut[0] }),
+    twins.length > 0 && plural("export.twinsSent", twins.length),
+    stills.length > 0 && plural("export.unconverted", stills.length),
+    renamed.length > 0 && plural("edit.otherNames", renamed.length, { first: renamed[0] }),
+  ].filter(Boolean).join(" ");
+}
+
+export class ExportProgress {
+  #text = element("span", { className: "dock-text" });
+  #bar = /** @type {HTMLProgressElement} */ (element("progress", { max: 1, value: 0 }));
+  #cancel = button("button quiet small", t("edit.cancel"), () => this.#abort?.abort());
+  #close = button("icon-button", icon("close", 18), () => this.#hide(),
+    { "aria-label": t("edit.dismiss"), title: t("edit.dismiss") });
+  /** @type {AbortController|null} */
+  #abort = null;
+
+  node = element("div", { className: "dock-bar export-bar", hidden: true }, this.#text, this.#bar,
+    this.#cancel, this.#close);
+
+  /**
+   * Make a file as `exportAs` does, unless one is being made.
+   * @param {any} kind @param {any} collection @param {any} images @param {Parameters<typeof exportAs>[3]} [which]
+   */
+  async run(kind, collection, images, which = {}) {
+    if (this.#abort) {
+      return;
+    }
+    const signal = this.start(t("edit.exporting"));
+    try {
+      const made = await exportAs(kind, collection, images, { ...which, signal,
+        onProgress: (/** @type {{done: number, total: number}} */ progress) => this.update(progress) });
+      this.end(made ? outcome(made) : "");
+    } catch (error) {
+      const { name, message } = /** @type {Error} */ (error);
+      this.end(name === "AbortError" ? t("edit.exportCancelled") : t("edit.exportFailed", { why: message }));
+    }
+  }
+
+  /** @param {string} text */
+  start(text) {
+    this.#abort = new AbortController();
+    this.#write(text, true);
+    this.update({ done: 0, total: 0 });
+    return this.#abort.signal;
+  }
+
+  /** @param {{done: number, total: number}} progress */
+  update({ done, total }) {
+    if (total > 0) {
+      this.#bar.value = done / total;
+    } else {
+      this.#bar.removeAttribute("value");
+    }
+    this.#bar.ariaLabel = this.#text.textContent;
+  }
+
+  /** Say how it ended; "" is nothing to speak of. @param {string} text */
+  end(text) {
+    this.#abort = null;
+    this.#write(text, false);
+    this.node.hidden = !text;
+  }
+
+  /** @param {string} text @param {boolean} running */
+  #write(text, running) {
+    this.#text.textContent = text;
+    this.#bar.hidden = !running;
+    this.#cancel.hidden = !running;
+    this.#close.hidden = running;
+    this.node.hidden = false;
+    say(text);
+  }
+
+  #hide() {
+    this.node.hidden = true;
+  }
+}
