@@ -3,7 +3,7 @@
 // tasks of more than 50 ms.
 
 import { closeBrowser, openPage } from "../tests/browser/support/browser.mjs";
-import { Client } from "../tests/browser/support/client.mjs";
+import { Client, t } from "../tests/browser/support/client.mjs";
 import { Server } from "../tests/browser/support/server.mjs";
 
 const VISITS = 5;
@@ -53,8 +53,8 @@ async function measureFrames(what, step) {
     + ` ${cpuMs.toFixed(1)} ms of CPU a frame; ${nodes} elements`);
 }
 
-async function follow(view, part) {
-  await client.openView(view);
+async function follow(open, part) {
+  await open();
   await page.locator(part).first().waitFor();
 }
 
@@ -72,16 +72,19 @@ try {
     const ms = await page.waitForFunction(() => document.querySelector(".card img")?.naturalWidth && performance.now());
     console.log(`first covers after opening the page: ${(await ms.jsonValue()).toFixed(0)} ms`);
   }
-  await client.adjust();
   await measure("rename", async () => client.rename(await client.cards.first().getAttribute("data-key"), "Mine"));
-  await measure("sort", () => page.locator(".wall-bar select").selectOption("name"));
+  await measure("sort", async () => {
+    await client.tool("wall.order").click();
+    await page.getByRole("menuitemradio", { name: t("wall.orders.name") }).click();
+  });
   await measure("scroll", () => measureFrames("covers at 40 px a frame", 40));
-  await measure("timeline", () => follow("timeline.title", "ic-timeline .photo"));
+  await measure("timeline", () => follow(() => client.openTab("photos"), "ic-timeline .photo"));
   await measure("timeline, scroll", () => measureFrames("timeline at 40 px a frame", 40));
   await measure("timeline, scrub", () => measureFrames("timeline at 5,000 px a frame", 5000));
   await page.evaluate(() => scrollTo(0, 0));
-  await measure("search", () => follow("find.title", ".find-cell"));
-  await measure("map", () => follow("map.title", "canvas"));
+  await measure("search", () => follow(() => client.searchField.press("Enter"), ".find-cell"));
+  await follow(() => client.openTab("groups"), ".card");
+  await measure("map", () => follow(() => client.setLayout("map"), "canvas"));
   await measure("zoom", () => turnWheel(-40));
 } finally {
   await closeBrowser();

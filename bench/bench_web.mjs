@@ -157,6 +157,7 @@ async function measureMany(url) {
   const client = new Client(page);
   page.setDefaultTimeout(PATIENCE_MS);
   const ids = Array.from({ length: IMAGES }, (_, i) => `image-${i}.jpg`);
+  await client.startByHand();
   await chooseGenerated(page, client.fileInput, ids);
   await client.waitForChosen(IMAGES);
   await measureScrolling(page, `${IMAGES} previews while thumbnails are made`, 300);

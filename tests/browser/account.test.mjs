@@ -40,12 +40,13 @@ pageTest("the page asks for the key", () => server.url, REFUSED, async (page) =>
   await assertAccessible(page, "asking for the key");
   await dialog.getByLabel(t("account.key"), { exact: true }).fill(key);
   await dialog.getByRole("button", { name: t("account.signIn") }).click();
-  await page.locator(".account").getByText("Anna").waitFor();
+  await client.inSettings((settings) => settings.locator(".account").getByText("Anna").waitFor());
   await client.startAndWait("work.again");
   assert.equal(client.answer.images.length, 4);
 
   await page.reload();
-  await page.locator(".account").getByRole("button", { name: t("account.signOut") }).click();
+  await client.useSetting("account.signOut");
   await client.notices.getByText(t("account.needed")).waitFor();
+  await client.openSettings();
   await eventually(async () => assert.equal(await page.locator(".account").innerText(), ""));
 });

@@ -26,6 +26,7 @@ after(async () => {
 function chooseTest(title, body, options = {}) {
   pageTest(title, () => server.url, options, async (page, width) => {
     const client = new Client(page);
+    await client.startByHand();
     await body(client, page, width);
     await assertFits(page, title);
   });
@@ -48,6 +49,29 @@ async function previewNames(client, count) {
   await cells.nth(count - 1).waitFor();
   return cells.evaluateAll((all) => all.map(({ dataset }) => dataset.key).sort());
 }
+
+pageTest("dropped photos are grouped at once, unless Settings says otherwise", () => server.url, {}, async (page) => {
+  const client = new Client(page);
+  await client.drop(samples(1));
+  await client.waitForResults();
+  await client.restart();
+  await client.inSettings((settings) => settings.getByLabel(t("settings.atOnce")).uncheck());
+  await page.reload();
+  await client.drop(samples(1));
+  await client.waitForChosen(samples(1).length);
+  await client.startAndWait();
+});
+
+pageTest("a limit holds the start", () => server.url, { widths: [1440] }, async (page) => {
+  const client = new Client(page);
+  let nRequests = 0;
+  page.on("request", (request) => { nRequests += request.url().endsWith("/v1/cluster"); });
+  await client.drop(samples().slice(0, MAX_IMAGES + 2));
+  await client.button("choose.keepFirst", { limit: MAX_IMAGES }).click();
+  await client.startAndWait();
+  assert.equal(client.answer.images.length, MAX_IMAGES);
+  assert.equal(nRequests, 1);
+});
 
 chooseTest("chosen files are shown at once", async (client, page) => {
   await client.choose(samples(1));
@@ -158,8 +182,7 @@ chooseTest("large photos are made smaller before they are sent", async (client, 
   await client.waitForChosen(1);
   await client.waitForPictures();
   await client.choose(samples().slice(0, 1));
-  await client.openOptions();
-  await page.getByLabel(t("choose.originals")).check();
+  await client.inSettings((settings) => settings.getByLabel(t("choose.originals")).check());
   await client.notices.getByRole("button").first().waitFor(); // the original is over the limit
   await eventually(async () => assert.ok(await client.startButton.isDisabled()));
 });
@@ -176,17 +199,16 @@ chooseTest("formats that the browser cannot show have a tile, then the server's 
   await eventually(async () => assert.equal(await client.results.locator(".tile").count(), 0));
 });
 
-chooseTest("options are sent", async (client, page) => {
+chooseTest("options are sent", async (client) => {
   await client.choose(samples().slice(0, MAX_IMAGES));
-  await client.openOptions();
-  await page.getByLabel(t("choose.option.strategy.label")).selectOption("poc");
+  await client.inSettings((settings) => settings.getByLabel(t("choose.option.strategy.label")).selectOption("poc"));
   await client.startAndWait();
   assert.equal(client.answer.strategy, "poc");
 }, { widths: [1440] });
 
 chooseTest("groups are described as wanted, in the language of the page", async (client, page) => {
   await client.choose(samples().slice(0, MAX_IMAGES));
-  await client.openOptions();
+  await client.openSettings();
   const describer = page.getByLabel(t("choose.option.describer.label"));
   await eventually(async () => {
     const offered = await describer.locator("option:not([hidden])").evaluateAll(
@@ -197,6 +219,7 @@ chooseTest("groups are described as wanted, in the language of the page", async 
   await page.locator("html[lang=pt]").waitFor();
   try {
     await setLanguage("pt"); // the button is known by its words
+    await client.button("edit.close").click();
     await client.startAndWait();
   } finally {
     await setLanguage("en");
@@ -210,7 +233,7 @@ chooseTest("a strategy shows what it takes, and only that is sent", async (clien
   const clusters = page.getByLabel(t("choose.option.clusters.label"));
   const linkage = page.getByLabel(t("choose.option.linkage.label"));
   await client.choose(samples().slice(0, MAX_IMAGES));
-  await client.openOptions();
+  await client.openSettings();
   await eventually(async () => assert.ok(await clusters.isVisible())); // auto takes a number, too
   await eventually(async () => assert.ok(!await linkage.isVisible()));
   await strategy.selectOption("agglomerative");
@@ -220,6 +243,7 @@ chooseTest("a strategy shows what it takes, and only that is sent", async (clien
   await strategy.selectOption("kmeans");
   await eventually(async () => assert.ok(!await linkage.isVisible()));
   await clusters.fill("2");
+  await client.button("edit.close").click();
   await client.startAndWait();
   assert.equal(client.answer.strategy, "kmeans");
   assert.equal(client.answer.clusters.length, 2);
@@ -228,10 +252,11 @@ chooseTest("a strategy shows what it takes, and only that is sent", async (clien
 chooseTest("what made no difference is told", async (client, page) => {
   const threshold = t("choose.option.distance_threshold.label");
   await client.choose(samples().slice(0, MAX_IMAGES));
-  await client.openOptions();
+  await client.openSettings();
   await page.getByLabel(t("choose.option.strategy.label")).selectOption("agglomerative");
   await page.getByLabel(t("choose.option.clusters.label")).fill("2");
   await page.getByLabel(threshold).fill("0.25");
+  await client.button("edit.close").click();
   await client.startAndWait();
   assert.deepEqual(client.answer.warnings.map(({ option }) => option), ["distance_threshold"]);
   await client.results.getByText(t("wall.unused", { option: threshold })).waitFor();

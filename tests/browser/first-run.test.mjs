@@ -43,7 +43,7 @@ for (const width of WIDTHS) {
     const { server, page, client } = await start(context, { width });
     await page.getByRole("heading", { name: t("choose.try") }).waitFor();
     await client.button("kept.ownFolder").click();
-    await page.getByRole("button", { name: `Things ${plural("wall.images", samples().length)}` }).waitFor();
+    await page.getByRole("button", { name: `Things ${plural("wall.photos", samples().length)}` }).waitFor();
     await assertAccessible(page, "the folder browser");
     await client.button("folders.choose", { name: "Pictures" }).click();
     await assertPhotosFirst(page, ".card");
@@ -119,11 +119,11 @@ test("the folder browser follows links, and hides what an import skips", async (
   const { server, page, client } = await start(context, { environment: { XDG_CONFIG_HOME: config }, tolerate: /status of 404/ });
   const rows = page.getByRole("dialog").getByRole("listitem");
   const assertRows = (...texts) => eventually(async () => assert.deepEqual(await rows.allTextContents(), texts));
-  const top = [`${ODD_NAME} 2 images`, "café 0 images"];
+  const top = [`${ODD_NAME} 2 photos`, "café 0 photos"];
   await client.button("kept.ownFolder").click();
   await assertRows(...top);
   await rows.first().click();
-  await assertRows("deep 2 images");
+  await assertRows("deep 2 photos");
   await client.button("folders.up").click();
   await assertRows(...top);
   await page.getByLabel(t("kept.folderPath")).fill(join(home.path, "missing"));
@@ -150,14 +150,16 @@ test("a key without admin rights sees no folders of the server, and uploads its 
   await page.finish();
 });
 
-test("searching an unsaved result offers to save it, and then searches", async (context) => {
+test("a result is kept, and then searched", async (context) => {
   const { page, client } = await start(context);
   await client.cluster(samples(3));
-  await assertPhotosFirst(page, ".card");
-  await page.getByText(t("last.savingAdds")).waitFor();
+  await assertPhotosFirst(page, ".card .photo");
+  assert.equal(await client.searchField.count(), 0);
+  await client.button("kept.keepThis").click();
+  await client.button("kept.keep").click();
+  await page.locator("ic-collection .card").first().waitFor();
   await client.searchField.fill("mug");
   await page.keyboard.press("Enter");
-  await client.button("kept.keep").click();
   await page.locator(".find-cell", { hasText: "mug" }).first().waitFor();
   await page.finish();
 });

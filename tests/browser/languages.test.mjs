@@ -75,11 +75,15 @@ for (const code of Object.keys(locales)) {
     await client.startButton.waitFor({ state: "hidden" });
     await assertSpeaks(page, "empty");
     await client.choose([...samples(3), scratch.file("broken.jpg", "no image")]);
-    await client.openOptions();
     await client.waitForPictures();
     await assertSpeaks(page, "chosen");
+    await client.inSettings(() => assertSpeaks(page, "settings"));
     await client.startAndWait();
     await assertSpeaks(page, "wall");
+    await client.inSettings(() => assertSpeaks(page, "settings of a result"));
+    await client.previewExport("json");
+    await assertSpeaks(page, "export");
+    await page.keyboard.press("Escape");
     await client.card((await client.groups())[0].key).locator(".card-open").click();
     await client.view.waitFor();
     await assertSpeaks(page, "group");
@@ -97,15 +101,17 @@ for (const code of Object.keys(locales)) {
 pageTest("the language is changed in the page, and remembered", () => server.url, { widths: [1440] }, async (page) => {
   await setLanguage("en");
   const client = new Client(page);
+  const changeTo = (code) => client.inSettings(async (settings) => {
+    await settings.locator("ic-language select").selectOption(code);
+    await setLanguage(code);
+  });
   await client.choose(samples(1));
   await client.startButton.waitFor();
-  await page.locator("ic-language select").selectOption("es");
-  await setLanguage("es");
+  await changeTo("es");
   await client.startButton.waitFor();
   await client.startAndWait();
-  await page.locator("ic-language select").selectOption("pt");
-  await setLanguage("pt");
-  await client.tool("wall.newProcess").waitFor();
+  await changeTo("pt");
+  await client.button("wall.newProcess").waitFor();
   await assertSpeaks(page, "results, changed to pt");
   page.once("dialog", (dialog) => dialog.accept());
   await page.reload();

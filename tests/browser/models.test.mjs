@@ -10,7 +10,7 @@ import { basename, join } from "node:path";
 import { after, before } from "node:test";
 
 import { assertAccessible, assertFits, eventually, pageTest } from "./support/browser.mjs";
-import { plural, t } from "./support/client.mjs";
+import { Client, plural, t } from "./support/client.mjs";
 import { samples, Scratch } from "./support/images.mjs";
 import { Server } from "./support/server.mjs";
 
@@ -104,9 +104,12 @@ pageTest("a model that reads words comes from the page", () => `${server.url}#/c
 pageTest("a model that is there is used again", () => server.url, { widths: [1440], tolerate: TOLERATED },
   async (page) => {
     const dialog = page.getByRole("dialog");
-    await page.getByRole("button", { name: t("models.title"), exact: true }).click();
+    const client = new Client(page);
+    await client.useSetting("models.title");
     await dialog.getByRole("heading", { name: t("models.looks") }).waitFor();
     await dialog.getByRole("button", { name: new RegExp(`^${t("models.use")}: `) }).click();
-    await page.locator("footer").getByTitle(SMALL).waitFor();
+    await dialog.waitFor({ state: "hidden" });
+    await client.openSettings();
+    await client.settings.getByTitle(SMALL).waitFor();
     await eventually(async () => assert.equal(await modelInUse(), SMALL));
   });

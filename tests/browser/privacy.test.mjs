@@ -54,23 +54,28 @@ pageTest("exports and covers give nothing away", () => server.url, { widths: [14
   const assertOnlyMugsAreExported = async () => {
     const { title } = (await client.groups()).find((group) => /mug/i.test(group.title));
     await page.getByRole("link", { name: title }).click();
-    await client.button("edit.export").click();
-    await page.getByText(plural("export.part", 5, { title })).waitFor();
-    await assertAccessible(page, "the export menu");
+    await client.view.waitFor();
+    await client.previewExport("zip");
+    await client.exportDialog.getByRole("heading", { name: t("export.of", { title }) }).waitFor();
+    await client.exportDialog.getByText(plural("export.ticked", 5, { ticked: 5 })).waitFor();
+    await assertAccessible(page, "the export dialog");
     await page.keyboard.press("Escape");
     for (const kind of ["zip", "gallery", "csv", "json"]) {
       assert.deepEqual(await kindsIn(kind), ["mug"], kind);
     }
     await page.locator(".toolbar .back").click();
   };
-  const assertBlurred = () => eventually(async () => {
-    const filters = await page.locator(".mosaic > :first-child img").evaluateAll((all) => all.map((img) => getComputedStyle(img).filter));
-    assert.deepEqual(filters, ["none", "none", "blur(5px)"]);
-  });
+  const assertBlurred = async (pictures, nSharp, nBlurred) => {
+    await page.mouse.move(0, 0); // A photo under the pointer is sharp.
+    await eventually(async () => {
+      const filters = await page.locator(`${pictures} img`).evaluateAll((all) => all.map((img) => getComputedStyle(img).filter));
+      assert.deepEqual(filters, [...Array(nSharp).fill("none"), ...Array(nBlurred).fill("blur(5px)")]);
+    });
+  };
 
   await context.test("in a result", async () => {
     await client.cluster([...samples().filter((path) => /(mug|clock)-/.test(path)), ...await chats(page.context())]);
-    await assertBlurred();
+    await assertBlurred(".card .photo", 10, 3);
     await assertOnlyMugsAreExported();
   });
 
@@ -78,7 +83,7 @@ pageTest("exports and covers give nothing away", () => server.url, { widths: [14
     await client.button("kept.keepThis").click();
     await client.button("kept.keep").click();
     await page.locator("ic-collection .card").first().waitFor();
-    await assertBlurred();
+    await assertBlurred(".mosaic > :first-child", 2, 1);
     await assertOnlyMugsAreExported();
   });
 
@@ -89,7 +94,6 @@ pageTest("exports and covers give nothing away", () => server.url, { widths: [14
     await client.backToWall();
     await client.groupBy(t("groupBy.aspect.colour"));
     assert.deepEqual(await kindsIn("gallery"), ["clock", "mug"]);
-    await client.adjust();
     await page.getByRole("button", { name: plural("kept.hiddenCount", 3) }).click();
     await page.locator(".jump[aria-pressed=true]").waitFor();
     assert.deepEqual(await kindsIn("zip"), ["chat", "clock", "mug"]);

@@ -55,7 +55,7 @@ after(async () => {
 // It changes and deletes the photos, so it runs once.
 pageTest("only what is meant to be sent", () => `${server.url}#/c/${id}`, { widths: [360], tolerate: /picture/ }, async (page, _, context) => {
   const client = new Client(page);
-  const dialog = page.locator("dialog.export");
+  const dialog = client.exportDialog;
   const go = (place) => page.goto(`${server.url}#/c/${id}${place}`);
   const download = () => client.download(() => client.confirmExport());
   const sizes = async () => readFileSync(await download(), "utf8").match(/(?<=--r:)\d+\/\d+/g).sort();
@@ -97,7 +97,7 @@ pageTest("only what is meant to be sent", () => `${server.url}#/c/${id}`, { widt
   await context.test("an album's files can keep its order", async () => {
     await go("/albums/1");
     await client.act("edit.export", page.locator(".view > :not(.dock)"));
-    await dialog.getByLabel(t("export.kind.zip")).check();
+    await client.pickKind("zip");
     await dialog.getByLabel(t("export.numbered")).check();
     assert.deepEqual(readArchive(await download()).map(({ name }) => name), [WIDE.replace("Trip/", "Gift/001 "), PLATE.replace("Trip/", "Gift/002 ")]);
   });
@@ -105,7 +105,7 @@ pageTest("only what is meant to be sent", () => `${server.url}#/c/${id}`, { widt
   await context.test("a scan says that it hid a locked photo", async () => {
     writeFileSync(join(photos.path, `${WIDE}.json`), '{"inLockedFolder": true}');
     await go("");
-    await client.button("kept.update").click();
+    await client.useSetting("kept.update");
     await page.locator("ic-notices").getByText("Hid 1 photo that Google Takeout marks as locked or binned, or keeps among such photos.").waitFor();
   });
 });

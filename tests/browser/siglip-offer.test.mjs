@@ -69,7 +69,7 @@ pageTest("one button installs SigLIP, and the result is named again", () => serv
     const install = offer.getByRole("button", { name: /\(\d.*B\)$/ });
     await client.cluster(samples(3));
     const keys = (await client.groups()).map(({ key }) => key);
-    await client.adjust();
+    await client.openSettings();
     await install.waitFor();
     assert.equal(nRequests, 0);
     await install.click();
@@ -80,7 +80,7 @@ pageTest("one button installs SigLIP, and the result is named again", () => serv
     await install.click();
     await offer.getByText(/^SigLIP: [1-9]/).waitFor();
     await page.reload(); // The download continues, and is shown again.
-    await client.adjust();
+    await client.openSettings();
     await offer.getByRole("progressbar").waitFor();
     await assertFits(page, "the download");
     await assertAccessible(page, "the download");
@@ -88,6 +88,7 @@ pageTest("one button installs SigLIP, and the result is named again", () => serv
     weights.resolve();
     assert.equal((await isNamedAgain).status(), 200);
     await offer.waitFor({ state: "hidden" });
+    await client.button("edit.close").click();
     await eventually(async () => assert.deepEqual((await client.groups()).map(({ key }) => key), keys));
     await eventually(async () => {
       const { data } = await (await fetch(`${server.api}/v1/models`)).json();

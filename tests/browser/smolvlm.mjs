@@ -24,9 +24,8 @@ pageTest("SmolVLM names the groups after they are shown", () => server.url, { wi
     const client = new Client(page);
     page.setDefaultTimeout(600_000);
     await client.choose(samples().filter((path) => /(balloon|mushroom)-\d\.jpg$/.test(path)));
-    await client.openOptions();
-    await page.getByLabel(t("choose.option.describer.label"))
-      .selectOption({ label: t("choose.option.describer.smolvlm") });
+    await client.inSettings((settings) => settings.getByLabel(t("choose.option.describer.label"))
+      .selectOption({ label: t("choose.option.describer.smolvlm") }));
     await client.startAndWait();
     await page.getByRole("progressbar", { name: t("better.coming") }).waitFor({ state: "hidden" });
 
