@@ -88,3 +88,27 @@ test("the reader's first language that is spoken is taken", () => {
   assert.equal(i18n.bestLanguage([null, "ES"]), "es");
   assert.equal(i18n.bestLanguage(["ja"]), "en");
 });
+
+/** Texts that only Settings, and what it opens, shows. */
+const IN_SETTINGS = /^(app\.docs|choose\.(option|strategyHint)\..*|kept\.options|better\.(why|prepares|done|failed))$/;
+
+const TECHNICAL = "cl[uú]ster\\p{L}*|outliers?|datasets?|hdbscan|k-means|zero-shot|siglip|embeddings?|api";
+/** The page's nouns are collection, photo, group, album and person. "Etiqueta" is the word for a tag, so it may stay. */
+const JARGON = {
+  en: "images?|items?|data sets?|class(es)?|classifiers?|label(s|l?ed|l?ing)?|categor(y|ies)|themes?|events?|effort|"
+    + "agglomerative|legacy|proof of concept|broad names?",
+  pt: "image(m|ns)|ite(m|ns)|atípic[ao]s?|conjuntos? de dados|classes?|classificador(es)?|rótulos?|categorias?|temas?|eventos?|"
+    + "esforço|aglomerativo|legado|prova de conceito",
+  es: "imagen|imágenes|elementos?|atípic[ao]s?|conjuntos? de datos|clases?|clasificador(es)?|rótulos?|categorías?|temas?|eventos?|"
+    + "esfuerzo|aglomerativo|heredado|prueba de concepto",
+};
+
+for (const [code, locale] of Object.entries({ en, es, pt })) {
+  test(`outside Settings, ${code} has no programmer's words and no retired nouns`, () => {
+    const jargon = new RegExp(`(?<![\\p{L}{])(${TECHNICAL}|${JARGON[code]})(?!\\p{L})`, "iu"); // {images} is a place to fill in
+    const found = flat(locale).flatMap(([key, value]) => (isForms(value) ? Object.values(value) : [value])
+      .filter((text) => jargon.test(text)).map((text) => ({ key, text })));
+    assert.ok(found.some(({ key }) => key === "choose.option.effort.label"), "the search finds the words of Settings");
+    assert.deepEqual(found.filter(({ key }) => !IN_SETTINGS.test(key)), []);
+  });
+}
