@@ -325,6 +325,8 @@ export interface components {
             revision: number;
             /** @description Its groupings, in order. */
             groupings: components["schemas"]["Grouping"][];
+            /** @description The id of the grouping that the page shows. It changes no default of the API. */
+            chosen_grouping?: number | null;
             /** @description The models that have embedded images of the collection, by name. */
             models?: {
                 /** @description The model's name. */
@@ -389,12 +391,14 @@ export interface components {
             folder?: string;
             /** @description Whether to include the folder's videos. Starts an update. */
             videos?: boolean;
+            /** @description The id of the grouping that the page is to show. */
+            chosen_grouping?: number;
         };
         NewGrouping: {
             /** @description The name. */
             name?: string;
             /**
-             * @description Grouping options, with the field names and defaults of `POST /v1/cluster`. `embeddings` names an installed model whose embeddings are used instead of those of the server's model. `into` and `vocabulary` may also be arrays of names. `classes_from` is the id of a grouping whose groups become the classes, with their names and members.
+             * @description Grouping options, with the field names and defaults of `POST /v1/cluster`. `embeddings` names an installed model whose embeddings are used instead of those of the server's model. `into` and `vocabulary` may also be arrays of names. `classes_from` is the id of a grouping whose groups become the classes, with their names and members. With `draft`, the id of another grouping or `labels`, they start from that instead, and keep the confirmed images of `classes_from`.
              * @example {
              *       "strategy": "kmeans",
              *       "clusters": 12
@@ -2520,6 +2524,8 @@ export interface components {
              * @default false
              */
             drop_leaks?: boolean;
+            /** @description Take the classes from this grouping's groups instead. The splits still come from the folders. */
+            grouping?: number;
             /**
              * @description Omit spare copies among images that share a split and a class.
              * @default false

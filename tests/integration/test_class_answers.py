@@ -91,17 +91,20 @@ class Answers(CollectionTest):
             for settings, status in ({"draft": 1}, 400), ({"classes_from": 1, "draft": "x"}, 400), ({"classes_from": 1, "draft": 99}, 404):
                 self.assertEqual(server.send_json("POST", path + "/groupings", {"settings": settings}, "*").status, status)
             self.assertEqual(server.request("GET", path + "/dataset?grouping=99").status, 404)
+            server.send_json("PATCH", path, {"chosen_grouping": 4}, "*")
+        self.assertIn("add --grouping 4", self.run_command("export", "photos").stderr)
+        self.assertRegex(self.command("changes", "photos", "--grouping", "4"), r"mug-1\.jpg.* mine")
 
     def test_the_chosen_grouping_is_stored_and_changes_no_default(self):
         self.command("regroup", "photos", "--classes-from", "auto")
         with self.serve() as server:
             path = "/v1/collections/" + server.get("/v1/collections")["collections"][0]["id"]
-            before, groups = server.get(path), server.get(path + "/groups")["groups"]
-            self.assertIsNone(before["chosen_grouping"])
+            etag, groups = server.etag(path), server.get(path + "/groups")["groups"]
+            self.assertIsNone(server.get(path)["chosen_grouping"])
             self.assertEqual(server.send_json("PATCH", path, {"chosen_grouping": 9}, "*").status, 404)
             self.assertEqual(server.send_json("PATCH", path, {"chosen_grouping": 2}, "*").json["chosen_grouping"], 2)
             self.assertEqual(server.get(path + "/groups")["groups"], groups)
-            edit = server.decide(path, f'"{before["revision"]}"', kind="favourite", images=[1], on=True)
+            edit = server.decide(path, etag, kind="favourite", images=[1], on=True)
             self.assertLess(edit.status, 300, "a choice conflicts with no edit")
         with self.serve() as server:
             self.assertEqual(server.get(path)["chosen_grouping"], 2)

@@ -95,7 +95,7 @@ class Migrations(PostgresTest):
     def test_processes_may_start_together_on_an_empty_database(self):
         with concurrent.futures.ThreadPoolExecutor(4) as threads:
             list(threads.map(lambda _: self.command("list", *self.blobs), range(4)))
-        self.assertEqual(self.sql("SELECT format FROM ica_migrations"), [(str(number),) for number in range(1, 11)])
+        self.assertEqual(self.sql("SELECT format FROM ica_migrations"), [(str(number),) for number in range(1, 12)])
 
     def record_format(self):
         self.write(photos(("red", 2), ("blue", 2)))
@@ -223,7 +223,7 @@ class Doctor(PostgresTest):
         self.assertIn("created at first use", self.doctor()["database"])
         self.assertEqual(self.sql(TABLES), [("0",)])
         self.command("list", *self.blobs)
-        self.assertRegex(self.doctor()["database"], rf"{self.name}, PostgreSQL [\d.]+, format 10")
+        self.assertRegex(self.doctor()["database"], rf"{self.name}, PostgreSQL [\d.]+, format 11")
 
     def test_it_names_what_is_wrong(self):
         self.assertIn("does not exist", self.doctor(self.postgres.url_of("missing"))["database"])

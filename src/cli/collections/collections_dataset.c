@@ -251,6 +251,19 @@ static void warn_of_leaks(const struct plan *plan)
     }
 }
 
+/* The page corrects labels in a grouping of its own, which an export would silently pass over. */
+static void tell_of_page(const struct plan *plan)
+{
+    const struct ica_snapshot *snapshot = plan->command->snapshot;
+    int64_t id = snapshot->collection.chosen_grouping;
+    size_t chosen = id ? ica_snapshot_find_grouping(snapshot, id) : SIZE_MAX;
+    if (!plan->query.grouping && plan->query.rows != ICA_ROWS_LEAKS && chosen != SIZE_MAX &&
+        ica_grouping_classes_from(snapshot->groupings->items[chosen].settings)) {
+        ica_complain("to use \"My groups\" as corrected in the page, add --grouping %lld",
+                     (long long)id);
+    }
+}
+
 /* Masks are images of the collection, and go with their photos. */
 static void tell_annotations(const struct plan *plan, const struct ica_folders *folders)
 {
@@ -288,12 +301,14 @@ static enum ica_status run(struct ica_collection_command *command, enum ica_data
     const struct ica_folders folders = ica_folders_wanted(settings, &progress);
     status = ica_dataset_export_plan(&plan.dataset, command->tools.collections, command->snapshot,
                                      &plan.query, &progress.monitor, err);
-    if (!status && rows == ICA_ROWS_KEPT && *settings->grouping_name &&
-        command->snapshot->groupings->items[command->grouping].id != plan.dataset.grouping) {
-        status =
-            ica_error_set(err, ICA_EINVALID,
-                          "`collections export` takes its classes from the folders, or else "
-                          "from the newest import. To export a grouping, use `collections show`.");
+    const struct ica_grouping *named = &command->snapshot->groupings->items[command->grouping];
+    /* The import that gives the labels is exported as they are corrected, not as it is grouped. */
+    if (!status && *settings->grouping_name && named->id != plan.dataset.grouping) {
+        ica_dataset_clear(&plan.dataset);
+        plan.dataset = (struct ica_dataset){0};
+        plan.query.grouping = named->id;
+        status = ica_dataset_export_plan(&plan.dataset, command->tools.collections,
+                                         command->snapshot, &plan.query, &progress.monitor, err);
     }
     if (!status && rows == ICA_ROWS_KEPT && *folders.path) {
         status = fill_folders(&plan, &folders, err);
@@ -303,6 +318,7 @@ static enum ica_status run(struct ica_collection_command *command, enum ica_data
     if (!status && !settings->quiet) {
         list_omissions(&plan);
         warn_of_leaks(&plan);
+        tell_of_page(&plan);
         tell_annotations(&plan, &folders);
     }
     ica_dataset_clear(&plan.dataset);

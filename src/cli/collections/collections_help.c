@@ -5,6 +5,7 @@
 /* clang-format off */
 #define CLASSES {.name = "grouping", .help = "name or number of the grouping; by default, the " \
                                              "newest of --classes-from, or else the first"}
+#define AS_CLASSES {.name = "grouping", .help = "take the classes from this grouping's groups"}
 
 const struct ica_command_info ica_collections_subcommands[] = {
     {.name = "list", .summary = "list the collections",
@@ -216,13 +217,13 @@ const struct ica_command_info ica_collections_subcommands[] = {
     {.name = "export", .summary = "export the dataset with its corrected labels",
      .usage = {"[OPTION]... COLLECTION"},
      .text = "Exports the images by split and class, with your corrections. The table counts\n"
-             "the images of each class. To export groups instead, use `collections show`.\n",
+             "the images of each class.\n",
      .examples = "  image-cluster-ai collections export dataset --drop-leaks --copy-to clean/\n"
                  "  image-cluster-ai collections export dataset --split val -f coco > val.json\n",
      .options = {{.name = "format", .help = "output format: table, json, csv, coco or fiftyone"},
                  {.name = "copy-to", .help = "copy the images to DIR/SPLIT/CLASS (new or empty)"},
                  {.name = "link-to"}, {.name = "split"}, {.name = "drop-leaks"},
-                 {.name = "drop-duplicates"}}},
+                 {.name = "drop-duplicates"}, AS_CLASSES}},
 
     {.name = "changes", .summary = "list how the export differs from the folders",
      .usage = {"[OPTION]... COLLECTION"},
@@ -230,7 +231,7 @@ const struct ica_command_info ica_collections_subcommands[] = {
              "the same options.\n",
      .examples = "  image-cluster-ai collections changes dataset --drop-leaks -f csv > changes.csv\n",
      .options = {{.name = "format", .help = "output format: table, json or csv"}, {.name = "split"},
-                 {.name = "drop-leaks"}, {.name = "drop-duplicates"}}},
+                 {.name = "drop-leaks"}, {.name = "drop-duplicates"}, AS_CLASSES}},
 
     {.name = "rename", .summary = "rename a group",
      .usage = {"[OPTION]... COLLECTION GROUP NAME"},

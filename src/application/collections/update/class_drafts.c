@@ -68,6 +68,21 @@ static void copy_groups(const struct drafting *self, size_t source)
     }
 }
 
+/* A category that has drawn no image is no group, but the user has asked for it. */
+static void copy_empty_categories(const struct drafting *self, const struct ica_grouping *source)
+{
+    for (size_t t = 0; t < source->n_texts; t++) {
+        size_t i = 0;
+        while (i < source->n_assignments &&
+               source->assignments[i].group != source->texts[t].group) {
+            i++;
+        }
+        if (i == source->n_assignments && !ica_theme_is_other(source->texts[t].text)) {
+            (void)add_class(self, source->texts[t].text);
+        }
+    }
+}
+
 static enum ica_status copy_labels(const struct drafting *self, struct ica_error *err)
 {
     const struct ica_class_sorting *sorting = self->sorting;
@@ -188,10 +203,12 @@ enum ica_status ica_classes_draft(struct ica_class_sorting *sorting, struct ica_
     } else {
         copy_groups(&self, source);
     }
+    bool has_names = draft > 0 && ica_grouping_is_by_category(all[source].settings);
+    if (has_names) {
+        copy_empty_categories(&self, &all[source]);
+    }
     if (!status && draft) {
-        keep_answers(&self, old,
-                     draft > 0 && ica_grouping_is_by_category(all[source].settings) &&
-                         ica_grouping_is_by_category(all[old].settings));
+        keep_answers(&self, old, has_names && ica_grouping_is_by_category(all[old].settings));
     }
     return status || !memory->failed ? status : ica_error_nomem(err, "the classes");
 }
