@@ -78,6 +78,10 @@ try {
     await page.getByRole("menuitemradio", { name: t("wall.orders.name") }).click();
   });
   await measure("scroll", () => measureFrames("covers at 40 px a frame", 40));
+  await page.evaluate(() => scrollTo(0, 0));
+  await measure("rows", () => follow(() => client.setLayout("rows"), ".card .photo"));
+  await measure("rows, scroll", () => measureFrames("rows at 40 px a frame", 40));
+  await measure("rows, scrub", () => measureFrames("rows at 5,000 px a frame", 5000));
   await measure("timeline", () => follow(() => client.openTab("photos"), "ic-timeline .photo"));
   await measure("timeline, scroll", () => measureFrames("timeline at 40 px a frame", 40));
   await measure("timeline, scrub", () => measureFrames("timeline at 5,000 px a frame", 5000));

@@ -55,8 +55,9 @@ class Visitor extends Client {
     return value;
   }
 
-  async visit(words) {
-    await this.openView(words);
+  /** @param {() => Promise<void>} open */
+  async visit(open) {
+    await open();
     await this.nextFrame();
     await this.page.locator(".kept-body > :not([aria-busy=true])").waitFor();
   }
@@ -94,12 +95,6 @@ class Visitor extends Client {
     await this.page.reload();
   }
 
-  async download(words) {
-    await this.page.evaluate(() => { delete window.showSaveFilePicker; });
-    const [file] = await Promise.all([this.page.waitForEvent("download"), this.button(words).click()]);
-    return file.path();
-  }
-
   /** Smaller and saved again, as a messenger sends a photo. */
   async copyOf(path) {
     return Buffer.from(await this.page.evaluate(async (base64) => {
@@ -128,7 +123,7 @@ pageTest("a shop's hour", () => server.url, HOW, async (page) => {
   });
   await shop.step("shop: 40 products added", async () => {
     await page.locator("ic-collection input.files").setInputFiles(later);
-    await page.locator(".kept-names").getByText(plural("wall.images", 400)).waitFor();
+    await page.locator(".kept-names").getByText(plural("wall.photos", 400)).waitFor();
   });
   await shop.step("shop: one group", () => shop.openGroup(0));
   await shop.step("shop: more like it", async () => {
@@ -139,10 +134,13 @@ pageTest("a shop's hour", () => server.url, HOW, async (page) => {
     await page.getByLabel(t("find.words")).fill("shoes");
     const count = numberIn(await page.locator(".found", { hasText: "400" }).textContent());
     await page.locator(".find-cell a").first().press("Control+a");
-    assert.equal(imagesOf(await shop.download("edit.download")).length, count);
+    await shop.act("edit.export");
+    await shop.pickKind("zip");
+    assert.equal(imagesOf(await shop.download(() => shop.confirmExport())).length, count);
   });
-  await shop.step("shop: the same on the map", () => shop.visit("map.title"));
-  await shop.step("shop: the same on the wall", () => shop.visit("themes.title"));
+  await shop.step("shop: the same on the wall", () => shop.visit(() => shop.openTab("groups")));
+  await shop.step("shop: the same on the map", () => shop.visit(() => shop.setLayout("map")));
+  await shop.setLayout("cards");
   await shop.comeBack();
   const images = imagesOf(await shop.exportTo("zip"));
   assert.equal(images.length, 400);
@@ -158,28 +156,31 @@ pageTest("a data team's hour", () => server.url, HOW, async (page) => {
   await team.step("team: 600 images opened", () => team.openFolder("Training set"));
   await team.correct(["Class A", "Class B", "Class C"]);
   await team.step("team: 30 labels judged", async () => {
-    await team.visit("labels.title");
-    await page.locator(".doubt-picture").first().focus();
+    await team.pickGrouping(t("mine.short"));
+    await page.getByLabel(t("mine.from.folders")).check();
+    await team.button("mine.start").click();
+    await page.getByRole("link", { name: t("mine.review") }).click({ timeout: LONG_MS });
     for (let i = 0; i < 30; i++) {
-      const name = await page.locator(".doubt:focus-within .doubt-name").textContent();
-      await page.keyboard.press(isWrong(parseInt(name.split(" · ")[1], 10)) ? "w" : "r");
+      const question = page.locator(".review-question:not(:has([inert]))");
+      const image = await question.getAttribute("data-image");
+      await page.keyboard.press("2"); // the likeliest other group
+      await page.locator(`[data-image="${image}"]`).waitFor({ state: "detached" });
     }
-    await page.locator("ic-labels [role=status]", { hasText: /^30 / }).waitFor();
+    await page.getByText(t("review.confirmed", { confirmed: 30, images: 600 })).waitFor();
+    await team.openTab("groups");
   });
   await team.comeBack();
-  await team.button("labels.export").click();
-  const wrong = linesOf(await team.download("labels.changes")).filter((line) => line.includes(",relabelled,"));
-  await page.keyboard.press("Escape");
+  const changed = linesOf(await team.exportTo("changes")).filter((line) => line.includes(",relabelled,"));
+  const wrong = changed.filter((line) => isWrong(Number(/(\d+)\.jpg/.exec(line)[1])));
   assert.ok(wrong.length >= 25, `${wrong.length} of 30 wrong labels`);
-  await team.step("team: unusual images", () => team.visit("outliers.title"));
   await team.step("team: two groupings", async () => {
-    await team.visit("compare.title");
+    await team.visit(() => team.useSetting("compare.title"));
     await team.button("compare.add").click();
     await page.getByRole("dialog").getByLabel(t("choose.option.clusters.label")).fill("20");
     await team.button("compare.group").click();
     await page.locator(".pair").first().waitFor();
   });
-  await team.visit("themes.title");
+  await team.visit(() => team.openTab("groups"));
   assert.equal(linesOf(await team.exportTo("csv")).length, 601);
   assert.equal(imagesOf(await team.exportTo("zip")).length, 600);
 });
@@ -193,8 +194,6 @@ pageTest("a newcomer's hour", () => server.url, HOW, async (page) => {
   }
   await user.step("newcomer: 3,000 photos grouped", async () => {
     await user.drop([join(scratch.path, "Holidays")]);
-    await user.waitForChosen(3000);
-    await user.start();
     await user.waitUntilGrouped();
   });
   await user.correct(["Lisbon", "With Anna", "Evenings"]);
@@ -220,9 +219,11 @@ pageTest("a newcomer's hour", () => server.url, HOW, async (page) => {
     await page.locator(".copies-bar").getByText(t("cleanUp.position.duplicates", { index: 201, count })).waitFor();
   });
   await user.button("cleanUp.free").click();
-  const spare = imagesOf(await user.download("edit.zip")).length;
-  await user.step("newcomer: the map", () => user.visit("map.title"));
-  await user.visit("themes.title");
+  const spare = imagesOf(await user.download(() => user.button("edit.zip").click())).length;
+  await page.keyboard.press("Escape");
+  await user.visit(() => user.openTab("groups"));
+  await user.step("newcomer: the map", () => user.visit(() => user.setLayout("map")));
+  await user.setLayout("cards");
   const images = imagesOf(await user.step("newcomer: exported", () => user.exportTo("zip")));
   assert.equal(images.length, 3000 - spare);
   assert.ok([...foldersOf(images).keys()].some((name) => name.endsWith("With Anna")));

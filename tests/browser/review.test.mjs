@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// From unlabelled photos to class folders that sort new ones.
+// "My groups" and the doubtful photos: from unlabelled photos to folders that sort new ones.
 
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
@@ -7,7 +7,7 @@ import { readFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import { after, before } from "node:test";
 
-import { assertAccessible, assertFits, eventually, pageTest } from "./support/browser.mjs";
+import { assertAccessible, assertFits, eventually, openPage, pageTest } from "./support/browser.mjs";
 import { Client, plural, t } from "./support/client.mjs";
 import { samples, Scratch } from "./support/images.mjs";
 import { Server } from "./support/server.mjs";
@@ -52,21 +52,24 @@ pageTest("groups become classes, which are reviewed and sort new photos", () => 
     const press = (key) => ready().then(() => keyboard.press(key));
     const asked = () => ready().then(() => view.locator(".review-question").getAttribute("data-image")).then(Number);
     const openTab = (tab) => view.getByRole("button", { name: t(`review.tab.${tab}`) }).click().then(ready);
-    const waitForConfirmed = (confirmed) => view.getByText(new RegExp(`^${t("review.confirmed", { confirmed, images: 16 })}`)).waitFor();
+    const waitForConfirmed = (confirmed) => view.getByText(new RegExp(`\\b${t("review.confirmed", { confirmed, images: 16 })}`)).waitFor();
     const check = async (what) => {
       await assertFits(page, what);
       await (width < 600 && assertAccessible(page, what));
     };
 
-    // Each width takes one of the two ways to classes.
+    // Each width takes one of the two ways to "My groups".
     await page.goto(`${server.url}#/c/${id}`);
     if (width < 600) {
-      await client.openView("labels.title");
-      await client.button("review.use").click();
+      await client.openTab("review");
+      await client.button("mine.take").click();
+      await client.button("mine.start").click();
     } else {
-      await client.pickGrouping(t("review.use"));
-      await page.getByRole("link", { name: t("review.title") }).click();
+      await client.pickGrouping(t("mine.short"));
+      await client.button("mine.start").click();
+      await page.getByRole("link", { name: t("mine.review") }).click();
     }
+    await view.getByText(t("review.of", { name: t("mine.title") })).waitFor();
     await asked();
     await check("a question");
     const groups = Object.fromEntries((await images()).map(({ name, group }) => [kindOf(name), group]));
@@ -85,8 +88,8 @@ pageTest("groups become classes, which are reviewed and sort new photos", () => 
 
     // New photos fit no class. Two follow the move of the others, and one undo takes back both.
     add(["candle"]);
-    await client.button("kept.update").click();
-    await page.locator(".kept-names").getByText(plural("wall.images", 16)).waitFor();
+    await client.useSetting("kept.update");
+    await page.locator(".kept-names").getByText(plural("wall.photos", 16)).waitFor();
     await page.goto(`${server.url}#/c/${id}?group=unclustered`);
     await client.waitForPhotos(4);
     const kinds = new Map((await images()).map((image) => [image.id, kindOf(image.name)]));
@@ -100,11 +103,11 @@ pageTest("groups become classes, which are reviewed and sort new photos", () => 
     await keyboard.press("Control+z");
     await client.photos.getByText(t("wall.alone")).nth(1).waitFor();
 
-    await client.openView("review.title");
+    await client.openTab("review");
     await openTab("unsorted");
     await press("Enter");
     await client.giveName("my candle");
-    await view.getByText(t("review.done")).waitFor();
+    await view.getByText(t("review.nothingHere")).waitFor();
     assert.deepEqual(await sizes(), sorted);
 
     // A class is split, and its parts are merged as a pair. So few photos suggest no pair by themselves.
@@ -115,8 +118,11 @@ pageTest("groups become classes, which are reviewed and sort new photos", () => 
     await client.giveName("dials");
     await view.locator("option", { hasText: "dials" }).waitFor({ state: "attached" });
     const pairs = [[groups.clock, (await classes()).find(({ name }) => name === "dials").id]];
-    await page.route("**/review?*", async (route) => route.fulfill({ json: { ...await (await route.fetch()).json(), pairs } }), { times: 1 });
+    assert.equal(await view.getByRole("button", { name: t("review.tab.pairs") }).count(), 0, "an empty mode is shown");
+    await page.route("**/review?*", async (route) => route.fulfill({ json: { ...await ask(`collections/${id}/review?grouping=2`), pairs } }));
+    await openTab("grid");
     await openTab("pairs");
+    await page.unroute("**/review?*");
     await check("a pair");
     await press("1");
     await eventually(async () => assert.deepEqual(await sizes(), sorted));
@@ -157,7 +163,7 @@ pageTest("groups become classes, which are reviewed and sort new photos", () => 
     assert.equal(await asked(), third);
     assert.ok(!requests.some((request) => request.url().includes("/groups")), "the collection was reloaded");
 
-    await view.getByRole("link", { name: t("review.finish") }).click();
+    await client.openTab("groups");
     const table = readFileSync(await client.exportTo("csv"), "utf8");
     assert.deepEqual([/,confirmed\r/g, /,1\r/g, /,0\r/g].map((end) => table.match(end).length), [1, 5, 11]);
     execFileSync("python3", ["-m", "zipfile", "-e", await client.exportTo("zip"), folder("classes")]);
@@ -182,9 +188,53 @@ pageTest("groups become classes, which are reviewed and sort new photos", () => 
     await eventually(async () => assert.equal((await sizes())["my mug"], 8));
 
     await page.route("**/access", (route) => route.fulfill({ json: { role: "read" } }));
-    await client.openView("review.title");
+    await client.openTab("review");
     await page.reload();
     const unanswered = await asked();
     await keyboard.type("10a");
     assert.deepEqual([await asked(), await client.moveDialog.count()], [unanswered, 0]);
+  });
+
+pageTest("My groups start from folders or names, keep what is confirmed, and open on every device", () => server.url,
+  { widths: [1440] }, async (page) => {
+    const misfiled = "clock-1.jpg";
+    for (const path of samples().filter((one) => KINDS.includes(kindOf(one)))) {
+      scratch.file(`filed/${basename(path) === misfiled ? "mug" : kindOf(path)}/${basename(path)}`, readFileSync(path));
+    }
+    const { id } = await ask("collections", { name: "Filed", folder: join(scratch.path, "filed") });
+    await eventually(async () => assert.ok((await ask("jobs")).jobs.every(({ state }) => state === "done")));
+    const client = new Client(page);
+    const view = page.locator("ic-review");
+    const sizesOn = async (one) => Object.fromEntries((await one.groups()).map(({ title, count }) => [title, count]));
+
+    // The link of the former view of labels leads to the start from folders.
+    await page.goto(`${server.url}#/c/${id}/labels`);
+    await page.getByRole("radio", { name: t("mine.from.folders"), checked: true }).waitFor();
+    await client.button("mine.start").click();
+    await view.getByText(t("review.of", { name: t("mine.title") })).waitFor();
+    const { images } = await ask(`collections/${id}/images`);
+    await view.locator(`[data-image="${images.find(({ name }) => name.endsWith(misfiled)).id}"]`).waitFor();
+    await view.locator(".review-choice", { hasText: "clock" }).click();
+    await view.getByText(t("review.done")).waitFor();
+    await assertAccessible(page, "the end of the review");
+    const folders = client.exportDialog.locator(".export-folder .move-title");
+    await view.getByRole("button", { name: t("edit.export") }).click();
+    await eventually(async () => assert.deepEqual((await folders.allTextContents()).sort(), KINDS));
+
+    const other = await openPage(`${server.url}#/c/${id}`, { width: 360 });
+    const phone = new Client(other);
+    await phone.waitForGrouping(t("mine.short"));
+    assert.deepEqual(await sizesOn(phone), Object.fromEntries(KINDS.map((kind) => [kind, 5])));
+
+    // No name fits a clock, but the one that was confirmed stays in its group.
+    await phone.button("mine.again").click();
+    await other.getByLabel(t("mine.names")).fill("balloon, candle, mug");
+    await other.keyboard.press("Enter");
+    await eventually(async () => {
+      const { chosen_grouping: grouping } = await ask(`collections/${id}`);
+      assert.notEqual(grouping, 2);
+      const { classes } = await ask(`collections/${id}/review?grouping=${grouping}`);
+      assert.equal(classes.find(({ name }) => name === "clock")?.confirmed, 1);
+    });
+    await other.finish();
   });

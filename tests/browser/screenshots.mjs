@@ -63,7 +63,7 @@ async function inLibrary(options, story) {
 }
 
 async function rows(client, page) {
-  await client.tool("wall.rows").click();
+  await client.setLayout("rows");
   return [await shoot(page)];
 }
 
@@ -76,10 +76,11 @@ async function textSearch(client, page) {
 
 async function tour(client, page) {
   const pictures = [await shoot(page), ...await textSearch(client, page)];
-  await client.openView("themes.title");
+  await client.openTab("groups");
   await client.cards.first().click();
   pictures.push(await shoot(page));
-  await client.openView("map.title");
+  await client.backToWall();
+  await client.setLayout("map");
   await page.locator("canvas").waitFor();
   return [...pictures, await shoot(page)];
 }

@@ -91,7 +91,8 @@ print(json.dumps([[name, z.read(name).decode()] for name in z.namelist()]))`;
     const entries = JSON.parse(output("python3", "-c", program, path));
     assert.equal(entries.length, 61);
     assert.deepEqual(entries.shift(), ["groups.csv", `\uFEFF${await exportCsv(collection).text()}`]);
-    assert.deepEqual([...new Set(entries.map(([name]) => name.split("/")[0]))].slice(1), [
+    const folders = [...new Set(entries.map(([name]) => name.split("/")[0]))];
+    assert.deepEqual(folders.slice(1), [
       "Zürich_ 50 % _off_ _ _", "Kind 2", "Kind 3", "Kind 4", "Other photos"]);
     const seen = new Set();
     for (const [name, text] of entries) {
@@ -107,8 +108,7 @@ print(json.dumps([[name, z.read(name).decode()] for name in z.namelist()]))`;
       seen.add(form);
       const id = text.replace("bytes of ", "");
       const key = collection.clusterOf(id);
-      assert.equal(parts[0].slice(0, 2), key === null ? "un"
-        : `0${collection.clusters.findIndex((group) => group.key === key)}`);
+      assert.equal(folders.indexOf(parts[0]), key === null ? folders.length - 1 : collection.clusters.findIndex((group) => group.key === key));
     }
     assert.deepEqual(progress.pop(), { done: progress[0].total, total: progress[0].total });
     if (has("unzip")) {

@@ -934,7 +934,7 @@ export default {
     same: "Are these the same group? If so, choose the name to keep.",
     differ: "They are different",
     unsorted: "These photos look alike, and fit no group.",
-    of: "Groups: {name}",
+    of: "Shown: {name}",
     queues: { doubtful: "Doubtful photos", duplicates: "Duplicates", bursts: "Bursts", bad_shots: "Bad shots" },
     another: "Another group …",
     search: "Find or add a group",

@@ -946,7 +946,7 @@ export default {
     same: "¿Son el mismo grupo? Si es así, elige el nombre que se queda.",
     differ: "Son distintos",
     unsorted: "Estas fotos se parecen y no encajan en ningún grupo.",
-    of: "Grupos: {name}",
+    of: "Viendo: {name}",
     queues: { doubtful: "Dudosas", duplicates: "Duplicados", bursts: "Ráfagas", bad_shots: "Fotos fallidas" },
     another: "Otro grupo …",
     search: "Busca o crea un grupo",

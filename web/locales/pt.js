@@ -946,7 +946,7 @@ export default {
     same: "São o mesmo grupo? Se forem, escolha o nome que fica.",
     differ: "São diferentes",
     unsorted: "Estas fotos se parecem e não cabem em nenhum grupo.",
-    of: "Grupos: {name}",
+    of: "A ver: {name}",
     queues: { doubtful: "Duvidosas", duplicates: "Duplicatas", bursts: "Sequências", bad_shots: "Fotos ruins" },
     another: "Outro grupo …",
     search: "Busque ou crie um grupo",

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// The doubtful photos of the grouping that is shown: its likely errors, and then, if it learns, the server's questions.
+// The doubtful photos of the grouping that is shown: its likely errors and, if it learns, the server's questions.
 // It keeps questions in hand, so that the user never waits for the server.
 
 import * as api from "../api/collections.js";
@@ -13,6 +13,7 @@ const MAX_ERRORS = 500;
 const QUESTIONS = 50; // asked for at a time
 const EXAMPLES = 4;
 const SURE = 0.7; // A question with such a chance is no longer doubtful.
+const TESTS = 10; // answers beyond one per class, before the server trusts its own chances
 
 /** Sends "change" when it has heard from the server. */
 export class Review extends EventTarget {
@@ -40,18 +41,21 @@ export class Review extends EventTarget {
   /** The open questions, the most useful first. */
   get questions() {
     const answered = new Set(this.steps.flatMap(({ decision }) => (decision.kind !== "split" && decision.images) || []));
-    const all = [...this.urgent, ...this.#errors ?? [], ...this.state.questions];
+    const [errors, asked] = [this.#errors ?? [], this.state.questions];
+    const all = [...this.urgent, ...this.#isDraft ? [...asked, ...errors] : [...errors, ...asked]];
     return all.filter(({ image }) => !answered.has(image) && !this.skipped.has(image) && answered.add(image));
   }
 
-  /** Those of them that are worth the user's time. A group that the program has named needs one look. */
+  /** Those of them that are worth the user's time. A draft is sure of itself until answers have tested it. */
   get doubts() {
-    const { grouping: { settings: { classes_from: source, draft = source } }, groupings } = this.#collection;
-    const hasFoundNames = groupings.some(({ id }) => String(id) === draft);
-    return this.questions.filter((question) => {
-      const [{ group, chance = 0 } = { group: -1 }] = question.likely;
-      return chance < SURE || this.urgent.includes(question) || (hasFoundNames && this.classOf(group)?.confirmed === 0);
-    });
+    const { errors_left: estimate, classes, confirmed } = this.state;
+    const owed = this.#isDraft && estimate === null ? Math.max(1, classes.length + TESTS - confirmed - this.waiting.length) - this.skipped.size : 0;
+    return this.questions.filter((question, i) => i < owed || (question.likely[0]?.chance ?? 0) < SURE || this.urgent.includes(question));
+  }
+
+  /** Whether the groups learn, and began as the program's guess rather than as the user's folders. */
+  get #isDraft() {
+    return this.learns && this.#collection.grouping.settings.draft !== "labels";
   }
 
   /** Whether similar photos follow the answers. */
@@ -96,7 +100,7 @@ export class Review extends EventTarget {
     const { id, byEvent } = this.#collection;
     const { images } = byEvent ? { images: [] } : await api.outliers(id, { limit: MAX_ERRORS, grouping: this.#grouping });
     return images.filter(({ score }) => score >= api.OUTLIER_SCORE).map(({ id: image, group: now, nearest }) =>
-      ({ image, now, likely: [nearest, now].flatMap((group) => (group === null ? [] : { group })) }));
+      ({ image, now, likely: [now, nearest].flatMap((group) => (group === null ? [] : { group })) }));
   }
 
   /**

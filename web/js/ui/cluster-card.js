@@ -43,15 +43,20 @@ export async function renameOnCard(card, key, actions) {
 }
 
 /** Documents and chats are marked, so that the first screen can blur them. */
-function coverPicture(id, { collection, images }) {
+function markedPicture(id, { collection, images }, how) {
   const image = images.get(id);
-  const node = picture(image, { isCover: true });
+  const node = picture(image, how);
   const group = collection.cluster(collection.clusterOf(id));
   const words = [(image?.record ?? collection.image(id))?.tags, group?.description, group && collection.themeOf(group)];
   node.classList.toggle("document", /document|screenshot|capturas? de/i.test(JSON.stringify(words)));
-  const boxes = collection.boxesOf?.(id) ?? [];
+  return node;
+}
+
+function coverPicture(id, actions) {
+  const node = markedPicture(id, actions, { isCover: true });
+  const boxes = actions.collection.boxesOf?.(id) ?? [];
   if (boxes.length > 0) {
-    keepFacesWhole(node, image, boxes);
+    keepFacesWhole(node, actions.images.get(id), boxes);
   }
   return node;
 }
@@ -73,7 +78,7 @@ export function clusterCard({ key, representatives: covers }, actions) {
       button("icon-button card-rename edits", icon("pencil", 16), () => renameOnCard(card, key, actions),
         { "aria-label": t("edit.renameGroup", { title }), title: t("edit.rename") })),
     button("tick", icon("check", 18), null, { role: "checkbox", "aria-label": t("edit.selectGroup", { title }) }),
-    inRows && photoGrid(actions, { keepsShapes: true, isNested: true, open: (image) => route.go({ image }) }));
+    inRows && photoGrid(actions, { keepsShapes: true, isNested: true, pictureOf: (id) => markedPicture(id, actions), open: (image) => route.go({ image }) }));
   card.querySelector(".photos")?.setAttribute("aria-label", title);
   return card;
 }

@@ -60,7 +60,7 @@ export function tickGrid(images, leftOut, onChange) {
 /** The folders of an archive, each with a photo and its count. @param {any} images */
 function folderList(images) {
   const grid = new VirtualGrid();
-  grid.configure({ minColumn: 210, gap: 4, rowHeight: () => FOLDER_PX, label: t("export.kind.zip"), key: ({ name }) => name,
+  grid.configure({ minColumn: 280, gap: 4, rowHeight: () => FOLDER_PX, label: t("export.kind.zip"), key: ({ name }) => name,
     version: ({ ids }) => ids.length,
     render: ({ name, ids }) => element("div", { className: "export-folder", title: name }, picture(images.get(ids[0])),
       element("span", { className: "move-words" }, element("span", { className: "move-title" }, icon("folder", 16), name),

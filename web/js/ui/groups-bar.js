@@ -46,7 +46,7 @@ export class GroupsBar {
     this.groupBy = new GroupBy(groupings, { isMenu: !isKept });
     this.#slider = new GranularitySlider(collection);
     this.#undo = button("button undo edits", [icon("undo", 18), element("span")], () => this.#askUndo());
-    this.#redo = button("icon-button edits redo", icon("redo"), () => actions.redo(), named(t("edit.redo")));
+    this.#redo = button("icon-button edits", icon("redo"), () => actions.redo(), named(t("edit.redo")));
     this.node = element("div", { className: "toolbar", role: "group", "aria-label": t("edit.tools") },
       back, this.groupBy.node, this.#slider, this.title, element("div", { className: "toolbar-actions" },
         this.#undo, this.#redo, isKept && this.#layouts(redraw), ...(redraw ? this.#orders(redraw) : []), tools,
@@ -92,7 +92,8 @@ export class GroupsBar {
   draw() {
     const { collection } = this.#actions;
     const text = undoText(collection.lastAction);
-    this.title.textContent = summaryOf(this.#actions);
+    // A result has its summary in the bar above.
+    Object.assign(this.title, collection.address ? { textContent: summaryOf(this.#actions) } : { textContent: t("wall.groups"), className: "visually-hidden" });
     Object.assign(this.#undo, { hidden: !collection.canUndo && !collection.canRedo, disabled: !collection.canUndo, ariaLabel: text, title: text });
     /** @type {HTMLElement} */ (this.#undo.lastChild).textContent = text;
     this.#redo.hidden = !collection.canRedo;

@@ -2,6 +2,7 @@
 // "My groups": the dialog that starts them, and the line above the wall that offers or explains them.
 
 import { criterionName, isOwn } from "../collection/criterion.js";
+import { isOtherTheme } from "../collection/themes.js";
 import { t } from "../i18n.js";
 import { button, element } from "./element.js";
 import { openSheet, problemLine } from "./sheet.js";
@@ -61,6 +62,10 @@ export function askMyGroups(starts, { from = starts.found ? "found" : "names", n
   starts.hasFolders?.().then((has) => { folders.hidden &&= !has; });
 }
 
+/** The names as the page shows them, so that renamed groups live on. A result keeps its renames by itself. */
+const namesOf = (/** @type {any} */ { address, clusters }, /** @type {{into?: string}} */ { into }) => (!address ? into
+  : clusters.flatMap((/** @type {{title: string}} */ { title: name }) => (isOtherTheme({ name }) ? [] : name.replaceAll(",", ""))).join(", "));
+
 /** The line above the wall. It is empty until the user corrects a found group, or has groups of their own. */
 export class MyGroupsLine {
   node = element("p", { className: "my-groups-line hint edits", hidden: true });
@@ -76,7 +81,7 @@ export class MyGroupsLine {
     } else if (isOwn(shown)) {
       this.node.append(t(collection.canReview ? "mine.follow" : "mine.byNames"),
         collection.canReview ? element("a", { className: "button small primary", href: `#${collection.address}/review` }, t("mine.review")) : "",
-        button("button quiet small", t("mine.again"), () => askMyGroups(starts, { from: "names", names: shown.into })));
+        button("button quiet small", t("mine.again"), () => askMyGroups(starts, { from: "names", names: namesOf(collection, shown) })));
     }
   }
 

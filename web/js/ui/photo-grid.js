@@ -35,12 +35,13 @@ export const focusedIn = (grid) => (grid?.contains(document.activeElement) ? { k
 /**
  * @param {import("./actions.js").Actions} actions
  * @param {{open: (id: string) => void, captions?: boolean, maxRows?: number, keepsShapes?: boolean, isNested?: boolean,
- *   describe?: (id: string) => string}} how
+ *   describe?: (id: string) => string, pictureOf?: (id: string) => HTMLElement}} how
  *   captions: a few words below each photo; describe: what screen readers say in its place;
  *   isNested: it comes and goes with a cell of another grid, whose `mark` must call its `markAll`
  * @returns {VirtualGrid} its items are ids
  */
-export function photoGrid(actions, { open, captions = false, maxRows, keepsShapes = false, isNested = false, describe }) {
+export function photoGrid(actions, { open, captions = false, maxRows, keepsShapes = false, isNested = false, describe,
+  pictureOf = (id) => picture(actions.images.get(id)) }) {
   const { selection } = actions;
   const grid = new VirtualGrid();
   const caption = (id) => (captions ? actions.captionOf(id) : "");
@@ -59,7 +60,7 @@ export function photoGrid(actions, { open, captions = false, maxRows, keepsShape
     version: caption,
     render: (id) => element("div",
       { className: "photo", draggable: actions.canEdit },
-      picture(actions.images.get(id)),
+      pictureOf(id),
       element("span", { className: "tick", "aria-hidden": "true" }, icon("check", 18)),
       captions && element("span", { className: "caption two-lines", title: caption(id) }, caption(id))),
     mark: (cell, id) => {

@@ -134,7 +134,7 @@ export class CleanUpView extends CollectionView {
     this.#drawDone();
     this.#tools.replaceChildren(
       button("button small edits", [icon("undo", 18), t("edit.undo"), keyCap("U")], () => this.#undo(),
-        { disabled: !this.#canUndo, title: undo, "aria-label": undo }),
+        { disabled: !this.#canUndo, title: undo }),
       button("button small edits", [icon("check", 18), t("cleanUp.acceptAll"), keyCap("A")], () => this.#acceptAll()),
       button("button small", [icon("folder", 18), t("cleanUp.free"), keyCap("F")], () => this.#showFreeSpace()));
     if (hadFocus) {

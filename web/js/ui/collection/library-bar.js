@@ -12,7 +12,7 @@ const TABS = /** @type {const} */ ([["photos", "image"], ["groups", "alike"], ["
 const logo = () => element("img", { src: "icon.svg", alt: "", width: 32, height: 32 });
 
 /** @param {() => void} open */
-export const settingsButton = (open) => button("icon-button", icon("options"), open, { "aria-label": t("settings.title"), title: t("settings.title") });
+export const settingsButton = (open) => button("icon-button", icon("gear"), open, { "aria-label": t("settings.title"), title: t("settings.title") });
 
 export class LibraryBar {
   title = element("h1", { className: "kept-name", tabIndex: -1 });

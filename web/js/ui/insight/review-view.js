@@ -78,6 +78,7 @@ class ReviewView extends CollectionView {
     const { whole } = this;
     const counted = this.#queues.countOthers("sections");
     if (whole.grouping.due) {
+      this.#review = /** @type {Review} */ (/** @type {unknown} */ (null));
       return;
     }
     const review = await new Review(whole).refresh();
@@ -149,7 +150,7 @@ class ReviewView extends CollectionView {
     this.#tabs.hidden = !learns;
     [null, null, pairs.length, unsorted].forEach((count, i) => Object.assign(this.#tabs.children[i], { hidden: count === 0 && TABS[i] !== this.#tab,
       textContent: t(`review.tab.${TABS[i]}`) + (count ? ` (${count})` : ""), ariaPressed: TABS[i] === this.#tab }));
-    Object.assign(this.#undoButton, { disabled: !step, title: undo, ariaLabel: undo });
+    Object.assign(this.#undoButton, { disabled: !step, title: undo });
     this.#photos = new Map(questions.slice(0, PRELOADED + 1).map(({ image }) => [image, this.#photoOf(image)]));
   }
 
