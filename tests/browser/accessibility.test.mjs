@@ -30,13 +30,16 @@ const broken = () => scratch.file("broken.jpg", "no image");
 /** Visit every state of choosing and working; `check` is called in each. */
 async function visitChoosing(client, page, check) {
   await check("empty");
+  await client.startByHand();
   await client.fileInput.setInputFiles([...samples(), broken(), scratch.file("notes.txt", "x")]);
   await client.waitForChosen(samples().length + 1);
   await client.waitForPictures();
-  await client.openOptions();
-  await page.getByLabel(t("choose.option.strategy.label")).selectOption("hdbscan");
-  await check("chosen, with notices and options");
-  await page.getByLabel(t("choose.option.strategy.label")).selectOption("auto");
+  await check("chosen, with notices");
+  await client.inSettings(async (settings) => {
+    await settings.getByLabel(t("choose.option.strategy.label")).selectOption("hdbscan");
+    await check("settings, with options");
+    await settings.getByLabel(t("choose.option.strategy.label")).selectOption("auto");
+  });
 }
 
 async function visitWorking(client, page, check) {
@@ -58,6 +61,11 @@ async function visitWorking(client, page, check) {
 async function visitResults(client, page, check) {
   await client.waitForPictures("ic-results");
   await check("wall");
+  await client.inSettings(() => check("settings of a result"));
+  await client.previewExport("zip");
+  await client.exportDialog.locator(".export-folder").first().waitFor();
+  await check("export of folders");
+  await page.keyboard.press("Escape");
   const [first, second] = await client.groups();
   for (const { key } of [first, second]) {
     await client.select(key);

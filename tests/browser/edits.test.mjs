@@ -22,6 +22,7 @@ function editTest(title, body, { widths = WIDTHS } = {}) {
 }
 
 const counts = (groups) => groups.map(({ count }) => count);
+const undoButton = (client) => client.results.locator(".toolbar .undo");
 
 // The first of all: later the grid has its measures.
 editTest("a group shows its photos the moment it is opened", async (client, page, [first]) => {
@@ -75,7 +76,7 @@ editTest("groups are merged by selecting them", async (client, page, groups) => 
 
 editTest("a card dropped on another is merged with it", async (client, page, groups) => {
   const [first, second] = groups;
-  await client.card(second.key).dragTo(client.card(first.key));
+  await client.card(second.key).locator(".card-text").dragTo(client.card(first.key).locator(".card-text"));
   await client.waitForCards(groups.length - 1);
   await eventually(async () => assert.equal((await client.groups())[0].count, first.count + second.count));
 }, { widths: [1440] });
@@ -138,6 +139,23 @@ editTest("photos make a new group, and are put on their own", async (client, pag
   });
 });
 
+editTest("a photo moves to a new named group in one step, and its old group keeps its name", async (client, page, groups) => {
+  const [first, ...rest] = groups;
+  await client.card(first.key).locator(".photo").first().focus();
+  await page.keyboard.press("m");
+  await client.moveDialog.getByRole("searchbox").fill("Vases");
+  await client.moveDialog.getByText(t("edit.create", { title: "Vases" })).click();
+  const step = t("edit.moved", { count: 1, title: "Vases" });
+  await client.dock.getByText(step, { exact: true }).waitFor();
+  const titled = (list) => Object.fromEntries(list.map(({ title, count }) => [title, count]));
+  await eventually(async () => assert.deepEqual(titled(await client.groups()),
+    { ...titled(rest), [first.title]: first.count - 1, Vases: 1 }));
+  assert.equal(await undoButton(client).getAttribute("aria-label"), t("edit.undoWhat", { what: step }));
+  await client.undo();
+  await eventually(async () => assert.deepEqual(await client.groups(), groups));
+  assert.ok(await undoButton(client).isDisabled());
+});
+
 editTest("the slider undoes edits, and undo brings them back", async (client, page, groups) => {
   await client.merge([groups[0].key, groups[1].key]);
   // The merged group is described again: by both names, or by the word above them.
@@ -163,7 +181,7 @@ pageTest("the result is edited", () => server.url, {}, async (page, width, conte
       await assertFits(page, title);
     });
     await client.backToWall();
-    while (await client.tool("edit.undo").and(page.locator(":enabled")).isVisible()) {
+    while (await undoButton(client).and(page.locator(":enabled")).isVisible()) {
       await client.undo();
     }
     await eventually(async () => assert.deepEqual(await client.groups(), groups));

@@ -7,8 +7,8 @@ import { after, before } from "node:test";
 import { pathToFileURL } from "node:url";
 
 import { foldersOf, hashesOf, readArchive } from "./support/archive.mjs";
-import { assertAccessible, assertFits, openPage, pageTest } from "./support/browser.mjs";
-import { Client, names } from "./support/client.mjs";
+import { assertAccessible, assertFits, eventually, openPage, pageTest } from "./support/browser.mjs";
+import { Client, names, numberIn, t } from "./support/client.mjs";
 import { fixture, samples, Scratch } from "./support/images.mjs";
 import { Server } from "./support/server.mjs";
 
@@ -37,9 +37,9 @@ async function checkArchive(path, groups) {
   assert.equal(images.length, entries.length - 1);
   assert.deepEqual(images.map(({ sha256 }) => sha256).sort(), [...hashesOf(chosen).keys()].sort());
   const folders = foldersOf(images);
-  folders.delete("unclustered");
+  folders.delete(t("wall.alone"));
   assert.deepEqual([...folders.values()].map((list) => list.length), sizes(groups));
-  assert.equal([...folders.keys()][0], "00 =Mine_ _1_");
+  assert.deepEqual([...folders.keys()], ["=Mine_ _1_", ...groups.slice(1).map(({ title }) => title)]);
 }
 
 function checkTable(path) {
@@ -97,6 +97,12 @@ async function standInForPicker(page) {
   });
 }
 
+/** Only large results ask where to save. Sending 256 MiB would take too long, so the photos just claim that size. */
+const makeLarge = (page) => page.evaluate(async () => {
+  const { ImageStore } = await import("./js/images/image-store.js");
+  Object.defineProperty(ImageStore.prototype, "bytes", { get: () => 256 * 2 ** 20 + 1 });
+});
+
 /** The bytes of a Blob in the page. */
 async function bytesOf(page, name) {
   const text = await page.evaluate(async (variable) => {
@@ -108,19 +114,45 @@ async function bytesOf(page, name) {
   return Buffer.from(text, "base64");
 }
 
+pageTest("a drop and two clicks give folders that are named as on the page and in the dialog", () => server.url, {}, async (page) => {
+  const client = new Client(page);
+  const files = samples(3).filter((path) => !/balloon-[23]/.test(path)); // One balloon is in no group.
+  await client.drop(files);
+  await client.waitForResults();
+  await page.locator(".work-bar:visible").waitFor({ state: "hidden" }); // The names are final.
+  const onPage = [...(await client.groups()).map(({ title, count }) => [title, count]),
+    [t("wall.alone"), await client.placeCount("unclustered")]].sort();
+  await client.button("export.download").click();
+  await eventually(async () => {
+    const listed = await client.exportDialog.locator(".export-folder").evaluateAll((folders) =>
+      folders.map((folder) => [".move-title", ".hint"].map((part) => folder.querySelector(part).textContent)));
+    assert.deepEqual(listed.map(([name, count]) => [name, numberIn(count)]).sort(), onPage);
+  });
+  const images = readArchive(await client.download(() => client.confirmExport())).filter(({ name }) => name !== "groups.csv");
+  assert.deepEqual([...foldersOf(images)].map(([name, { length }]) => [name, length]).sort(), onPage);
+  assert.deepEqual(images.map(({ sha256 }) => sha256).sort(), [...hashesOf(files).keys()].sort());
+});
+
 pageTest("the result is taken away", () => server.url, {}, async (page, width, context) => {
   const client = new Client(page);
   await client.cluster(chosen);
   const [first] = await client.groups();
   await client.rename(first.key, "=Mine: <1>");
   const groups = await client.groups();
-  await context.test("as an archive, written to the place asked for", async () => {
+  await context.test("as a small archive, downloaded without asking for a place", async () => {
+    await checkArchive(await client.download(async () => {
+      await standInForPicker(page);
+      await client.chooseExport("zip");
+    }), groups);
+  });
+  await context.test("as a large archive, written to the place asked for", async () => {
+    await makeLarge(page);
     await standInForPicker(page);
     await client.chooseExport("zip");
     await page.waitForFunction(() => window.saved);
     await checkArchive(scratch.file("saved.zip", await bytesOf(page, "saved")), groups);
   });
-  await context.test("as an archive, downloaded", async () =>
+  await context.test("as a large archive, downloaded where the browser cannot ask", async () =>
     checkArchive(await client.exportTo("zip"), groups));
   await context.test("as a table", async () => checkTable(await client.exportTo("csv")));
   await context.test("as data", async () => checkData(await client.exportTo("json"), groups));
@@ -132,6 +164,7 @@ pageTest("the result is taken away", () => server.url, {}, async (page, width, c
 pageTest("what belongs to a photo comes along, and new names are reported", () => server.url, { widths: [1440] }, async (page) => {
   const client = new Client(page);
   const [photo, other] = samples();
+  await client.startByHand();
   await client.fileInput.setInputFiles([scratch.file("12:30.jpg", readFileSync(photo)),
     scratch.file("12:30.xmp", "<x/>"), scratch.file("12:30.MOV", "film"), other]);
   await client.waitForChosen(2);

@@ -17,7 +17,7 @@ after(async () => { assert.equal(await server?.stop(), 0); });
 /** What has the focus, by its name. */
 const focused = (page) => page.evaluate(() => {
   const node = document.activeElement;
-  return node === document.body ? "" : (node.getAttribute("aria-label") ?? node.textContent).trim();
+  return node === document.body ? "" : (node.getAttribute("aria-label") ?? (node.labels?.[0] ?? node).textContent).trim();
 });
 
 /** Press Tab until something of that name has the focus. */
@@ -46,23 +46,20 @@ const assertFocusSeen = (page) => eventually(async () => {
   assert.ok(seen, `the focus cannot be seen: ${await focused(page)}`);
 });
 
-pageTest("from choosing to the archive with keys alone", () => server.url, { widths: [1440] }, async (page) => {
-  const client = new Client(page);
+async function chooseByKeys(page, paths) {
   const chooser = page.waitForEvent("filechooser");
   await tabTo(page, t("choose.files"));
   await assertFocusSeen(page);
   await page.keyboard.press("Enter");
-  await (await chooser).setFiles(samples());
-  await client.waitForChosen(samples().length);
+  await (await chooser).setFiles(paths);
+}
 
-  await tabTo(page, t("choose.start"));
-  await assertFocusSeen(page);
-  await page.keyboard.press("Enter");
+pageTest("from choosing to the archive with keys alone", () => server.url, { widths: [1440] }, async (page) => {
+  const client = new Client(page);
+  await chooseByKeys(page, samples());
   await client.waitForResults();
   const before = await client.groups();
 
-  await tabTo(page, t("wall.adjust"));
-  await page.keyboard.press("Enter");
   await tabTo(page, t("wall.granularity"));
   await assertFocusSeen(page);
   const level = await client.slider.inputValue();
@@ -133,4 +130,33 @@ pageTest("from choosing to the archive with keys alone", () => server.url, { wid
   await page.locator("dialog.sheet[open]").waitFor();
   await page.keyboard.press("Escape");
   await eventually(async () => assert.notEqual(await focused(page), ""));
+
+  await tabTo(page, t("export.download"));
+  await assertFocusSeen(page);
+  await page.keyboard.press("Enter");
+  await client.exportDialog.locator("[type=submit]:enabled").waitFor();
+  await tabTo(page, t("edit.download"));
+  await assertFocusSeen(page);
+  assert.match(await client.download(() => page.keyboard.press("Enter")), /\.zip$/);
+  await eventually(async () => assert.notEqual(await focused(page), ""));
+});
+
+pageTest("Settings make the work wait for the start button, with keys alone", () => server.url, { widths: [1440] }, async (page) => {
+  const client = new Client(page);
+  await tabTo(page, t("settings.title"));
+  await assertFocusSeen(page);
+  await page.keyboard.press("Enter");
+  await client.settings.waitFor();
+  await tabTo(page, t("settings.atOnce"));
+  await assertFocusSeen(page);
+  await page.keyboard.press("Space");
+  await page.keyboard.press("Escape");
+  await eventually(async () => assert.equal(await focused(page), t("settings.title")));
+
+  await chooseByKeys(page, samples(2));
+  await client.waitForChosen(samples(2).length);
+  await tabTo(page, t("choose.start"));
+  await assertFocusSeen(page);
+  await page.keyboard.press("Enter");
+  await client.waitForResults();
 });

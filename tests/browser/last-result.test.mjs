@@ -112,6 +112,6 @@ pageTest("the installed page takes photos that another app shares", url, { width
     <input type="file" name="${params.files[0].name}" multiple><button>Share</button></form>`);
   await page.locator("input").setInputFiles(PHOTOS.slice(0, 3));
   await page.locator("button").click();
-  await new Client(page).waitForChosen(3);
+  await new Client(page).results.getByRole("heading", { level: 1, name: /^3 photos:/ }).waitFor();
   await eventually(async () => assert.deepEqual(await page.evaluate(() => caches.keys()), []));
 });

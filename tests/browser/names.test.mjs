@@ -77,8 +77,7 @@ pageTest("groups are shown before their better names, and edits are kept", () =>
     const client = new Client(page);
     const letGo = holdCaptions();
     await client.choose(PHOTOS);
-    await client.openOptions();
-    await page.getByLabel(t("choose.option.describer.label")).selectOption("openai");
+    await client.inSettings((settings) => settings.getByLabel(t("choose.option.describer.label")).selectOption("openai"));
     await client.start();
     await client.waitForResults();
     await page.getByRole("progressbar", { name: t("better.coming") }).waitFor();
@@ -118,7 +117,9 @@ pageTest("merged and split groups are described again", () => server.url, { widt
 
   await client.openGroup(first.findIndex((group) => group.key === lights));
   await client.photos.locator("[data-key]").first().focus();
-  await page.keyboard.press("n");
+  for (const press of ["Space", "ArrowRight", "Space", "n"]) {
+    await page.keyboard.press(press);
+  }
   await client.giveName();
   await client.backToWall();
   await titled(client, "u0", /traffic/i);
@@ -126,6 +127,8 @@ pageTest("merged and split groups are described again", () => server.url, { widt
     const titles = (await client.groups()).map(({ title }) => title);
     assert.equal(new Set(titles).size, first.length + 1, `${titles}`);
   });
+  // The describer has answered by now, and the group that lost the photos keeps its name.
+  assert.equal(await client.card(lights).locator("h3").textContent(), first.find((group) => group.key === lights).title);
 });
 
 async function renameBySuggestions(client) {

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Quality flags in the search's filters and among the outliers.
+// Quality flags in the search's filters and in Review.
 
 import assert from "node:assert/strict";
 import { after, before } from "node:test";
@@ -40,11 +40,13 @@ pageTest("a collection is filtered by a flag", () => `${server.url}#/c/${collect
     await assertAccessible(page, "quality-filter");
   });
 
-pageTest("a blank photo leads the outliers", () => `${server.url}#/c/${collection.id}/outliers`, { widths: [1440] },
+pageTest("a blank photo is among the bad shots, with its flag", () => `${server.url}#/c/${collection.id}/outliers`, { widths: [1440] },
   async (page) => {
+    await page.locator(".queues [data-section=bad_shots]").click();
+    await page.locator(".clean-up-strip button").last().click();
     await eventually(async () => {
-      const first = await page.locator(".doubt").first().innerText();
-      assert.ok(first.includes(roll.black) && first.includes(t("cleanUp.flags.blank")), first);
+      const shot = await page.locator(".copy").innerText();
+      assert.ok(shot.includes(roll.black) && shot.includes(t("cleanUp.flags.blank")), shot);
     });
-    await assertFits(page, "quality-outliers");
+    await assertFits(page, "quality-review");
   });

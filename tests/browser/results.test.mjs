@@ -5,7 +5,7 @@ import assert from "node:assert/strict";
 import { after, before } from "node:test";
 
 import { assertFits, eventually, pageTest, WIDTHS } from "./support/browser.mjs";
-import { Client, t } from "./support/client.mjs";
+import { Client, names, plural, t } from "./support/client.mjs";
 import { fixture, samples, Scratch } from "./support/images.mjs";
 import { Server } from "./support/server.mjs";
 import { asEventStream, syntheticAnswer } from "./support/synthetic.mjs";
@@ -26,10 +26,57 @@ function lookTest(title, body, { widths = WIDTHS } = {}) {
   looks.push({ title, body, widths });
 }
 
+/** The photos of each row and of "Other photos", by key; scrolls, for only those near the screen are in the page. */
+async function photosByRow(client) {
+  const rows = new Map();
+  for (let isAtEnd = false; !isAtEnd;) {
+    await client.nextFrame();
+    const seen = await client.wall.locator(":is(.card, [data-place=unclustered]) .photo:visible").evaluateAll((photos) =>
+      photos.map((photo) => [photo.closest(".card")?.dataset.key ?? "unclustered", photo.dataset.key]));
+    seen.forEach(([key, id]) => rows.set(key, new Set(rows.get(key)).add(id)));
+    isAtEnd = await client.page.evaluate(() => {
+      const before = scrollY;
+      scrollBy(0, innerHeight / 2);
+      return scrollY === before;
+    });
+  }
+  await client.page.evaluate(() => scrollTo(0, 0));
+  return rows;
+}
+
+/** The heading counts the photos, and each of them is in the row of its group. */
+async function assertShowsAll(client, paths) {
+  const groups = client.answer.clusters.filter(({ unclustered }) => !unclustered);
+  const others = client.answer.clusters.filter(({ unclustered }) => unclustered).flatMap(({ image_ids: ids }) => ids);
+  assert.equal((await client.results.getByRole("heading", { level: 1 }).textContent()).trim(),
+    `${paths.length} photos: ${plural("wall.groupCount", groups.length)}${others.length ? `, ${plural("wall.others", others.length)}` : ""}`);
+  const sorted = (lists) => lists.map((ids) => [...ids].sort()).filter(({ length }) => length > 0).sort();
+  const rows = sorted([...(await photosByRow(client)).values()]);
+  assert.deepEqual(rows, sorted([...groups.map(({ image_ids: ids }) => ids), others]));
+  assert.deepEqual(rows.flat().sort(), names(paths).sort());
+}
+
+/** The sentence in Settings that explains the groups. */
+async function reasonIn(client) {
+  let text;
+  await client.inSettings(async (settings) => { text = await settings.locator(".reason > span").textContent(); });
+  return text.replaceAll("\u00a0", " ");
+}
+
+lookTest("a first result shows every photo, below a summary and few controls", async (client, page) => {
+  assert.equal(await page.getByRole("navigation").or(page.getByRole("tab")).or(client.searchField).count(), 0);
+  const { y } = await client.wall.boundingBox();
+  const controls = await page.locator(":is(a[href], button, input, select, summary):not(.skip):visible").evaluateAll((nodes, top) =>
+    nodes.filter((node) => node.getBoundingClientRect().bottom <= top).map((node) => node.ariaLabel ?? node.textContent), y);
+  assert.ok(controls.includes(t("wall.granularity")) && controls.length <= 7, controls.join(", "));
+  const download = await client.button("export.download").boundingBox(); // A phone has it at the bottom.
+  assert.ok(download.y >= 0 && download.y + download.height <= page.viewportSize().height);
+  await assertShowsAll(client, samples());
+});
+
 lookTest("the wall says what was found and why", async (client) => {
   const { answer } = client;
-  await client.adjust();
-  await client.results.getByText(answer.reason).waitFor();
+  assert.equal(await reasonIn(client), answer.reason);
   const real = answer.clusters.filter(({ unclustered }) => !unclustered);
   await eventually(async () => {
     const groups = await client.groups();
@@ -62,27 +109,29 @@ lookTest("the slider never yields fewer groups when moved finer", async (client)
   const counts = [];
   for (let index = Number(await client.slider.inputValue()); index <= await client.finestLevel(); index++) {
     await client.setLevel(index);
-    counts.push(parseInt(await client.results.locator(".granularity-count").textContent(), 10));
+    counts.push(parseInt(await client.slider.getAttribute("aria-valuetext"), 10));
   }
   assert.ok(counts.length > 1);
   assert.deepEqual(counts, counts.toSorted((a, b) => a - b));
 });
 
-lookTest("the sentence on top follows the slider, and leaves it where it is", async (client) => {
-  const sentence = client.results.locator(".reason");
+lookTest("the summary and the reason follow the slider, and leave it where it is", async (client) => {
+  const summary = client.results.getByRole("heading", { level: 1 });
+  const sentences = async () => [await summary.textContent(), await reasonIn(client)];
   const start = Number(await client.slider.inputValue());
   const { y } = await client.slider.boundingBox();
-  const before = await sentence.textContent();
+  const before = await sentences();
   for (const [index, change] of [[0, "coarser"], [await client.finestLevel(), "finer"]]) {
     await client.setLevel(index);
     const [beginning] = t(`wall.reason.${change}`, { now: "\n" }).split("\n");
     await eventually(async () => {
-      assert.ok((await sentence.textContent()).startsWith(beginning), change);
+      assert.match(await summary.textContent(), new RegExp(`: ${plural("wall.groupCount", (await client.groups()).length)}\\b`));
       assert.ok(Math.abs((await client.slider.boundingBox()).y - y) < 1, change);
     });
+    assert.ok((await reasonIn(client)).startsWith(beginning), change);
   }
   await client.setLevel(start);
-  await eventually(async () => assert.equal(await sentence.textContent(), before));
+  assert.deepEqual(await sentences(), before);
 });
 
 lookTest("a group is opened, a photo in it, and Back leads out again", async (client, page) => {
@@ -176,7 +225,9 @@ function resultTest(title, body, options = {}) {
 }
 
 resultTest("what is in no group, and what is unusual, has a place of its own", async (client) => {
-  await client.cluster([...samples().slice(0, 10), fixture("cmyk.jpg"), fixture("1x1.png")]);
+  const files = [...samples().slice(0, 10), fixture("cmyk.jpg"), fixture("1x1.png")];
+  await client.cluster(files);
+  await assertShowsAll(client, files);
   const alone = client.answer.clusters.filter(({ unclustered }) => unclustered);
   await eventually(async () => assert.equal(await client.placeCount("unclustered"), alone.length));
   const grouped = new Set(client.answer.clusters.filter(({ unclustered }) => !unclustered)
@@ -272,11 +323,12 @@ resultTest("a new process begins, and the last result is a step away", async (cl
 
 resultTest("only what is near the screen is in the page", async (client, page) => {
   const [, ...rest] = Array.from({ length: 301 }, (_, i) => `image-${i}.jpg`);
-  await page.evaluate(async (names) => {
+  await client.startByHand();
+  await page.evaluate(async (ids) => {
     const blob = await new OffscreenCanvas(80, 60).convertToBlob({ type: "image/jpeg" })
       .catch(() => null) ?? new Blob(["x"]);
     const transfer = new DataTransfer();
-    names.forEach((name) => transfer.items.add(new File([blob], name, { type: "image/jpeg" })));
+    ids.forEach((name) => transfer.items.add(new File([blob], name, { type: "image/jpeg" })));
     const input = document.querySelector("ic-chooser input.files");
     input.files = transfer.files;
     input.dispatchEvent(new Event("change", { bubbles: true }));

@@ -47,8 +47,13 @@ function copiedBy(name, ...words) {
     .map((path) => `${path} ${createHash("sha256").update(readFileSync(join(target, path))).digest("hex")}`).sort();
 }
 
-const archivedBy = async (client) => readArchive(await client.exportTo("zip"))
-  .filter(({ name }) => name !== "groups.csv").map(({ name, sha256 }) => `${name} ${sha256}`).sort();
+/** The same for the page's archive. `naming` is the key of the checkbox that gives the command line's names. */
+async function archivedBy(client, naming) {
+  await client.previewExport("zip");
+  await client.exportDialog.getByRole("checkbox", { name: t(naming) }).check();
+  return readArchive(await client.download(() => client.confirmExport()))
+    .filter(({ name }) => name !== "groups.csv").map(({ name, sha256 }) => `${name} ${sha256}`).sort();
+}
 
 /** The heading of each section of a gallery, and its number of pictures. */
 function contentsOf(path) {
@@ -61,7 +66,7 @@ pageTest("a collection is exported alike, with its video", () => `${server.url}#
   const gallery = join(scratch.path, "gallery.html");
   const copied = copiedBy("saved", "collections", "show", "Roll", "--gallery", gallery, ...STORE);
   await client.waitForResults();
-  assert.deepEqual(await archivedBy(client), copied);
+  assert.deepEqual(await archivedBy(client, "export.datedFolders"), copied);
   assert.ok(copied.some((file) => file.includes(`Lisbon/${roll.video}`)));
   assert.ok(contentsOf(gallery).length > 1);
   assert.deepEqual(contentsOf(await client.exportTo("gallery")), contentsOf(gallery));
@@ -78,10 +83,11 @@ pageTest("a one-off result is exported alike", () => `${server.url}#/`, { widths
   const client = new Client(page);
   const files = readdirSync(photos.path).filter((name) => name !== roll.video).map((name) => join(photos.path, name));
   const images = files.filter((path) => !path.endsWith(".AAE"));
+  await client.startByHand();
   await client.fileInput.setInputFiles(files);
   await client.waitForChosen(images.length);
   await client.startAndWait();
-  assert.deepEqual(await archivedBy(client), copiedBy("subjects", "cluster", ...images));
-  await client.groupBy(t("groupBy.event"));
-  assert.deepEqual(await archivedBy(client), copiedBy("events", "cluster", "--strategy", "events", ...images));
+  assert.deepEqual(await archivedBy(client, "export.numberedFolders"), copiedBy("subjects", "cluster", ...images));
+  await client.groupBy(t("byEvent.title"));
+  assert.deepEqual(await archivedBy(client, "export.datedFolders"), copiedBy("events", "cluster", "--strategy", "events", ...images));
 });

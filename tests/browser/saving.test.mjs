@@ -43,7 +43,7 @@ async function shownBy(client) {
     groups: clusters.filter(({ unclustered, size }) => !unclustered && size > 1)
       .map(({ description, theme, image_ids: ids }) => [description.toLowerCase(), theme ?? null, ids.toSorted()]),
     slider: await client.slider.evaluate(({ value, min, max }) => (value - min) / Math.max(1, max - min)),
-    count: await client.page.locator("ic-granularity output").textContent(),
+    count: await client.slider.getAttribute("aria-valuetext"),
     reason,
   };
 }
@@ -70,8 +70,7 @@ async function saveAndCompare(client, changes = {}) {
 pageTest("themes are saved as they are", url, ONE_WIDTH, async (page) => {
   const client = new Client(page);
   await client.choose(samples());
-  await client.openOptions();
-  await page.getByLabel(t("choose.option.themes.label"), { exact: true }).selectOption("on");
+  await client.inSettings((settings) => settings.getByLabel(t("choose.option.themes.label"), { exact: true }).selectOption("on"));
   await client.startAndWait();
   assert.ok(client.answer.themes.length > 0);
   assert.deepEqual(await saveAndCompare(client), []);
@@ -87,7 +86,7 @@ pageTest("a moved slider stays where it is, and still leads back", url, ONE_WIDT
   await client.waitForCards(length);
 });
 
-for (const [what, criterion] of [["events", "groupBy.event"], ["categories", "groupBy.aspect.colour"]]) {
+for (const [what, criterion] of [["events", "byEvent.title"], ["categories", "groupBy.aspect.colour"]]) {
   pageTest(`${what} are saved as they are`, url, ONE_WIDTH, async (page) => {
     const client = new Client(page);
     await client.cluster(dated);
