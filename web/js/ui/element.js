@@ -25,3 +25,10 @@ export function button(className, content, onclick, properties = {}) {
   return element("button", { type: "button", className, onclick, ...properties },
     ...[content].flat());
 }
+
+/** Replace the children; the focus stays at its position among them. @param {Element} parent @param {(Node|false)[]} children */
+export function refill(parent, children) {
+  const focused = [...parent.children].indexOf(document.activeElement);
+  parent.replaceChildren(...children.filter(Boolean));
+  parent.children[focused]?.focus({ preventScroll: true });
+}

@@ -6,7 +6,7 @@ import { ClusterView } from "./cluster-view.js";
 import { ClusterWall } from "./cluster-wall.js";
 import { resultBar } from "./collection/library-bar.js";
 import { DropTray } from "./drop-tray.js";
-import { button, element } from "./element.js";
+import { button, element, refill } from "./element.js";
 import { GroupsBar, summaryOf } from "./groups-bar.js";
 import { icon } from "./icons.js";
 import { LightBox } from "./light-box.js";
@@ -177,10 +177,10 @@ export class Results extends HTMLElement {
     this.classList.toggle("pending", isPending);
     this.#title?.replaceChildren(summaryOf(this.#actions), " ",
       collection.errors.length ? element("small", {}, plural("wall.errors", collection.errors.length)) : "");
-    this.#jumps.replaceChildren(...[hiddenSwitch(collection),
+    refill(this.#jumps, [hiddenSwitch(collection),
       collection.asideCount > 0 && collection.role !== "view" && button("jump", plural("kept.asideCount", collection.asideCount),
         () => location.assign(`#${collection.address}/clean-up`)),
-    ].filter(Boolean));
+    ]);
     this.#bar.draw();
     this.#mine.draw();
     this.#wall.draw({ glide });

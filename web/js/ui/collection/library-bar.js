@@ -2,7 +2,7 @@
 // The bar at the top of the page. A collection's has its tabs and the search, a result's the two ways to go on.
 
 import { t } from "../../i18n.js";
-import { button, element } from "../element.js";
+import { button, element, refill } from "../element.js";
 import { icon } from "../icons.js";
 
 /** @typedef {"photos"|"groups"|"albums"|"review"} Tab */
@@ -30,10 +30,8 @@ export class LibraryBar {
 
   /** @param {Tab|undefined} current @param {Partial<Record<Tab, string|false>>} addresses of the tabs that this user has */
   draw(current, addresses) {
-    const focused = [...this.#tabs.children].findIndex((tab) => tab === document.activeElement);
-    this.#tabs.replaceChildren(...TABS.filter(([tab]) => addresses[tab]).map(([tab, sign]) =>
+    refill(this.#tabs, TABS.filter(([tab]) => addresses[tab]).map(([tab, sign]) =>
       element("a", { href: `#${addresses[tab]}`, ...(tab === current && { "aria-current": "page" }) }, icon(sign), t(`tabs.${tab}`))));
-    /** @type {HTMLElement|undefined} */ (this.#tabs.children[focused])?.focus();
     this.#tabs.ariaLabel = t("kept.views");
     this.#home.ariaLabel = this.#home.title = t("kept.all");
     this.search.write();

@@ -5,7 +5,7 @@ import * as api from "../../api/collections.js";
 import { Review } from "../../collection/review.js";
 import { formatNumber, t } from "../../i18n.js";
 import { SECTIONS } from "../../insight/clean-up.js";
-import { button, element } from "../element.js";
+import { button, element, refill } from "../element.js";
 import { icon } from "../icons.js";
 
 /** @typedef {"doubtful"|api.Section} Queue */
@@ -60,15 +60,13 @@ export class QueueBar {
 
   /** @param {Partial<Record<Queue, number>>} counts those that have changed @param {Queue} [current] */
   draw(counts, current = this.#current) {
-    const focused = this.node.querySelector(":focus")?.getAttribute("data-section");
     Object.assign(this.#counts, counts);
     this.#current = current;
     this.node.ariaLabel = t("tabs.review");
-    this.node.replaceChildren(...QUEUES.filter((queue) => this.#counts[queue]).map((queue) => button("",
+    refill(this.node, QUEUES.filter((queue) => this.#counts[queue]).map((queue) => button("",
       [t(`review.queues.${queue}`), " ", element("span", { className: "badge" }, formatNumber(this.#counts[queue]))],
       () => this.go(queue), { "aria-pressed": queue === current, "data-section": queue })));
     this.node.hidden = !this.node.firstChild;
-    /** @type {HTMLElement|null} */ (this.node.querySelector(`[data-section="${focused}"]`))?.focus();
   }
 
   /** The end of a queue: the way to the next one, or else to the export. @param {string} why @param {...(HTMLElement|false)} more */

@@ -9,7 +9,7 @@ import { formatPeriod, Timeline } from "../../insight/timeline.js";
 import { Actions } from "../actions.js";
 import { LISTS } from "../albums/lists.js";
 import { titleOf } from "../collection/collection-view.js";
-import { element } from "../element.js";
+import { element, refill } from "../element.js";
 import { icon } from "../icons.js";
 import { LightBox } from "../light-box.js";
 import { focusedIn, photoGrid } from "../photo-grid.js";
@@ -129,7 +129,7 @@ class TimelineParts {
     const collection = this.#collection;
     const links = Object.entries(LISTS).filter(([key]) => key !== "videos" || collection.videoIds.size > 0)
       .map(([key, { sign, words }]) => element("a", { className: "jump", href: `#${collection.address}/albums/${key}` }, icon(sign, 16), t(words)));
-    this.#lists.replaceChildren(...links, hiddenSwitch(collection) || "");
+    refill(this.#lists, [...links, hiddenSwitch(collection)]);
   }
 
   /** @param {Timeline} timeline */
