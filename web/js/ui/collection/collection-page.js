@@ -301,13 +301,15 @@ export class CollectionPage extends HTMLElement {
   async #followAddress(collection) {
     const place = new URLSearchParams(location.hash.split("?")[1]);
     const group = place.get("group") ?? "";
+    const isGroup = /^\d+$/.test(group);
     if (keptPlace()?.view === "events" && !collection.byEvent) {
       const showing = this.#try(() => collection.showBy({ strategy: "events" }, { isChoice: !collection.hasChosen }));
       await Promise.race([showing, new Promise((resolve) => { collection.addEventListener("grouping", resolve, { once: true }); })]);
-    } else if (/^\d+$/.test(group) && !collection.cluster(group)) {
-      await this.#try(() => collection.showGroup(group));
-    } else if (place.has("theme") && !collection.hasThemes) {
+    } else if (place.has("theme") ? !collection.hasThemes : isGroup && collection.byEvent && keptPlace()?.view === "") {
       await this.#try(() => collection.showBy({}, { isChoice: false }));
+    }
+    if (isGroup && !collection.cluster(group)) {
+      await this.#try(() => collection.showGroup(group));
     }
     this.#noteGrouping(collection);
   }
