@@ -52,7 +52,7 @@ pageTest("a camera roll becomes events, is searched, cleaned up and exported", (
     await context.test("a result switches to events and back, and each side keeps its names", async () => {
       await client.cluster(all.map((name) => join(photos.path, name)));
       await client.rename((await client.groups())[0].key, "Favourites");
-      await client.groupBy(t("groupBy.event"));
+      await client.groupBy(t("byEvent.title"));
       await assertEvents(client);
       await client.groupBy(t("groupBy.aspect.subject"));
       await client.wall.getByText("Favourites").waitFor();
@@ -61,15 +61,18 @@ pageTest("a camera roll becomes events, is searched, cleaned up and exported", (
     await context.test("a collection makes its events on first use, and remembers the choice", async () => {
       await client.button("kept.keepThis").click();
       await client.button("kept.keep").click();
-      await page.locator("ic-collection").getByText("Favourites").waitFor();
-      await client.groupBy(t("groupBy.event"));
+      await page.locator("ic-collection .card").getByText("Favourites").waitFor();
+      await client.groupBy(t("byEvent.title"));
       await assertEvents(client);
       await assertFits(page, "events");
       await assertAccessible(page, "events");
       await page.reload();
-      await client.waitForGrouping(t("groupBy.event"));
-      await client.openView("themes.title");
+      await client.waitForGrouping(t("byEvent.title"));
+      await client.groupBy(t("groupBy.aspect.subject"));
       await client.wall.getByText("Favourites").waitFor();
+      await client.groupBy(t("byEvent.title"));
+      await client.openTab("albums");
+      await page.locator("ic-albums").waitFor();
       await page.goBack();
       await assertEvents(client);
       const events = page.url();
@@ -95,7 +98,7 @@ pageTest("a camera roll becomes events, is searched, cleaned up and exported", (
     });
 
     await context.test("the timeline has the events' titles", async () => {
-      await client.openView("timeline.title");
+      await client.openTab("photos");
       await page.locator(".day-heading", { hasText: /25 Dec.*Christmas$/ }).waitFor();
     });
 
@@ -133,16 +136,21 @@ pageTest("a camera roll becomes events, is searched, cleaned up and exported", (
         await client.button("cleanUp.accept").click();
         await nothingAside.waitFor({ state: "detached" });
       };
-      await client.openView("cleanUp.title");
+      await client.openTab("review");
+      await page.locator("ic-clean-up .queues").getByRole("button", { name: t("review.queues.duplicates") }).click();
       await acceptAll();
       await page.keyboard.press("u");
       await acceptAll();
     });
 
     await context.test("the archive has a dated folder for each event, without what was set aside", async () => {
-      await client.openView("byEvent.title");
+      await client.openTab("groups");
       await client.wall.getByText(LISBON).waitFor();
-      const folders = foldersOf(readArchive(await client.exportTo("zip")));
+      await client.previewExport("zip");
+      await client.exportDialog.locator(".export-folder").getByText(LISBON).waitFor();
+      await client.exportDialog.getByLabel(t("export.datedFolders")).check();
+      await client.exportDialog.locator(".export-folder").getByText(/^2025-07-12 .*Lisbon$/).waitFor();
+      const folders = foldersOf(readArchive(await client.download(() => client.confirmExport())));
       const filesOf = (name) => [...folders].find(([folder]) => name.test(folder))?.[1];
       const exported = [...folders.values()].flat();
       const [bestShot, ...otherShots] = roll.burst.filter((name) => exported.includes(name));

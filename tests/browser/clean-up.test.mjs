@@ -7,7 +7,7 @@ import { join } from "node:path";
 import { after, before } from "node:test";
 
 import { assertAccessible, assertFits, eventually, pageTest } from "./support/browser.mjs";
-import { plural, t } from "./support/client.mjs";
+import { Client, plural, t } from "./support/client.mjs";
 import { writeCameraRoll } from "./support/camera-roll.mjs";
 import { Scratch } from "./support/images.mjs";
 import { Server } from "./support/server.mjs";
@@ -45,6 +45,7 @@ after(async () => {
 });
 
 pageTest("a camera roll is cleaned up by keyboard", () => `${server.url}#/c/${collection.id}/clean-up`, {}, async (page) => {
+  const client = new Client(page);
   const files = readdirSync(photos.path);
   const view = page.locator("ic-clean-up");
   const card = (name) => view.locator(".copy", { hasText: name });
@@ -54,10 +55,17 @@ pageTest("a camera roll is cleaned up by keyboard", () => `${server.url}#/c/${co
     await assertAccessible(page, what);
   };
 
+  const assertQueues = (counts) => eventually(async () => assert.deepEqual(
+    await view.locator(".queues button:not([data-section=doubtful])").allTextContents(),
+    Object.entries(counts).map(([queue, count]) => `${t(`review.queues.${queue}`)} ${count}`)));
+  const done = view.getByRole("heading", { name: t("review.done") });
+
   await card(roll.copy).waitFor();
+  await assertQueues({ duplicates: 1, bursts: 1, bad_shots: 3 });
   await card(roll.original).getByText(t("copies.suggested", { why: t("cleanUp.identical") })).waitFor();
   await page.keyboard.press("Enter");
   await setAside(1);
+  await assertQueues({ bursts: 1, bad_shots: 3 });
 
   await card(roll.burst_blurred).waitFor();
   await view.locator(".copy.stays").getByText(t("copies.suggested", { why: t("cleanUp.merits.sharpness") })).waitFor();
@@ -74,6 +82,8 @@ pageTest("a camera roll is cleaned up by keyboard", () => `${server.url}#/c/${co
   await assertGood("a bad shot");
   await page.keyboard.press("k"); // this is fine
   await card(roll.dark).waitFor();
+  await assertQueues({ bad_shots: 2 });
+  assert.equal(await done.count(), 0);
   await page.keyboard.press("a");
   await page.getByRole("dialog").waitFor();
   await assertGood("the confirmation");
@@ -83,14 +93,16 @@ pageTest("a camera roll is cleaned up by keyboard", () => `${server.url}#/c/${co
   await page.keyboard.press("Tab");
   await page.keyboard.press("Enter");
   await setAside(4); // the dark and the black photo
+  await assertQueues({});
+  await done.waitFor();
+  await assertGood("the end");
 
   await page.keyboard.press("f");
   await page.getByRole("dialog").getByRole("button", { name: t("cleanUp.toFolder") }).waitFor();
   await assertGood("how to free the space");
 
   await page.reload();
-  await page.getByRole("link", { name: t("themes.title"), exact: true }).click();
-  await page.getByRole("button", { name: t("wall.adjust") }).click();
+  await client.openTab("groups");
   await page.getByRole("button", { name: "4 set aside" }).click(); // the groups say where the missing photos are
   await setAside(4);
   await page.reload();
@@ -101,6 +113,8 @@ pageTest("a camera roll is cleaned up by keyboard", () => `${server.url}#/c/${co
     await card(name).waitFor();
     await setAside(count);
   }
+  await assertQueues({ duplicates: 1, bursts: 1, bad_shots: 3 });
+  assert.equal(await done.count(), 0);
   await eventually(async () => {
     const { groups } = await ask(`collections/${collection.id}/groups?hidden=true`);
     assert.deepEqual(groups.filter(({ hidden }) => hidden), []);

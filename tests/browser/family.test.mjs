@@ -34,14 +34,12 @@ for (const screen of SCREENS) {
       await page.locator("ic-search[aria-busy=false]").waitFor();
     };
 
-    await client.openView("byEvent.title");
-    await client.waitForGrouping(t("groupBy.event"));
+    await client.groupBy(t("byEvent.title"));
     await client.searchField.fill("Rome");
     const dates = Promise.withResolvers(); // The album is in order even if they come late.
     await page.route(/\/images\?/, (route) => dates.promise.then(() => route.continue()), { times: 1 });
     await page.getByRole("option", { name: /Rome, .*2024/ }).click();
     await client.waitForPhotos(9);
-    assert.equal(await client.view.getByText(t("kept.broad")).count(), 0);
     await client.useInGroup("albums.add");
     await client.moveDialog.getByRole("searchbox").fill(name);
     dates.resolve(); // The order is settled by now, and the edit may have to wait for the request that was held.
@@ -68,9 +66,20 @@ for (const screen of SCREENS) {
     await client.lightbox.getByText(plural("albums.did.add", 1, { title: name })).waitFor();
     await client.act("kept.hide", client.lightbox);
     await screenshot.waitFor({ state: "detached" });
-    await page.goto(family.url("/timeline"));
 
-    await client.openView("albums.title");
+    await page.goto(family.url("/timeline"));
+    const hidden = (pressed) => page.locator("ic-timeline").getByRole("button", { name: plural("kept.hiddenCount", 1), pressed });
+    const assertShown = (count) => page.locator(`ic-timeline .photo[aria-setsize="${count}"]`).first().waitFor();
+    const { total } = await family.ask("timeline");
+    await assertShown(total);
+    await hidden(false).click();
+    await assertShown(total + 1);
+    await hidden(true).and(page.locator(":focus")).waitFor();
+    await assertFits(page, "the chips");
+    await hidden(true).click();
+    await assertShown(total);
+
+    await client.openTab("albums");
     await page.getByRole("link", { name }).waitFor();
     await assertFits(page, "the albums");
     await assertAccessible(page, "the albums");
@@ -155,13 +164,18 @@ pageTest("an album is arranged, renamed and deleted", () => family.url("/albums"
 
 pageTest("Export offers the selection, and years share a row", () => family.url("/events"), SCREENS[0], async (page) => {
   const client = new Client(page);
-  await client.waitForGrouping(t("groupBy.event"));
+  await client.waitForGrouping(t("byEvent.title"));
   await client.openGroup((await client.groups()).findIndex(({ title }) => title.includes("Rome")));
   await client.photos.locator(".photo").nth(1).click({ modifiers: ["Control"] });
   await client.photos.locator(".photo").nth(3).click({ modifiers: ["Shift"] });
-  const table = readFileSync(await client.exportTo("csv"), "utf8");
+  const exportSelection = (kind) => client.download(async () => {
+    await client.act("edit.export");
+    await client.pickKind(kind);
+    await client.confirmExport();
+  });
+  const table = readFileSync(await exportSelection("csv"), "utf8");
   assert.equal(table.match(/\.jpg/g).length, 3);
-  assert.equal(readArchive(await client.exportTo("zip")).filter(({ name }) => name.endsWith(".jpg")).length, 3);
+  assert.equal(readArchive(await exportSelection("zip")).filter(({ name }) => name.endsWith(".jpg")).length, 3);
 
   for (const [index, year] of ["1991", "1992"].entries()) {
     await family.ask("decisions", "POST", { kind: "date", text: `${year}-06-15`, images: [(await idsIn(client.photos))[index]] });
@@ -175,25 +189,38 @@ pageTest("Export offers the selection, and years share a row", () => family.url(
   });
 });
 
-pageTest("videos are counted and listed", () => family.url("/albums"), SCREENS.at(-1), async (page, _, context) => {
+pageTest("videos are counted and listed", () => family.url("/timeline"), SCREENS.at(-1), async (page, _, context) => {
   if (!HAS_CLIPS) {
     context.skip("there is no ffmpeg");
     return;
   }
   await page.getByRole("link", { name: t("albums.videos") }).click();
   await page.locator("ic-album").getByText(plural("wall.videos", 3), { exact: true }).waitFor();
+  await page.locator(".kept-views [aria-current]", { hasText: t("tabs.photos") }).waitFor();
+  await page.locator("ic-album").getByRole("link", { name: t("tabs.photos"), exact: true }).click();
+  await page.locator("ic-timeline").waitFor();
   await page.goto(family.url("/search"));
   await new Client(page).button("find.filters").click();
   await page.getByLabel(t("albums.videos"), { exact: true }).check();
   await eventually(async () => assert.equal((await idsIn(page.locator("ic-search"))).length, 3));
 });
 
-pageTest("a result is saved before it gets an album", () => family.server.url, SCREENS[0], async (page) => {
+pageTest("a result without dates has no trips, and is kept before it gets an album", () => family.server.url, SCREENS[0], async (page) => {
   const client = new Client(page);
+  const assertNoTrips = async () => {
+    await client.pickGrouping(t("byEvent.title"));
+    await page.getByRole("heading", { name: t("byEvent.none") }).waitFor();
+    assert.equal(await client.cards.count(), 0);
+  };
   await client.cluster(samples(3));
+  await assertNoTrips();
+  await client.groupBy(t("groupBy.aspect.subject"));
   const { title, count } = await client.openGroup(0);
   await client.useInGroup("albums.add");
   await page.getByRole("dialog").getByRole("button", { name: t("kept.keep"), exact: true }).click();
   await client.button("albums.newNamed", { title }).click();
-  await page.locator("ic-albums .card", { hasText: title }).getByText(plural("albums.size", count)).waitFor();
+  await page.locator("ic-albums .card", { hasText: title }).getByText(plural("wall.photos", count)).waitFor();
+  assert.equal(await page.locator("ic-albums .card").count(), 1, "the favourites are no album");
+  await client.openTab("groups");
+  await assertNoTrips();
 });

@@ -38,7 +38,12 @@ pageTest("people are found, corrected and forgotten", () => server.url, {}, asyn
     return;
   }
   const press = (name) => page.getByRole("button", { name, exact: true }).first().click();
-  const openPeople = () => page.locator(".kept-views").getByRole("link", { name: t("people.title") }).click();
+  const client = new Page(page);
+  const openPeople = async () => {
+    await client.openTab("groups");
+    await client.wall.waitFor();
+    await client.pickGrouping(t("people.title"));
+  };
   const assertNames = (wanted) => eventually(async () => assert.deepEqual(await page.locator(".person-name").allTextContents(), wanted));
   const check = async (what) => {
     await assertFits(page, what);
@@ -73,16 +78,17 @@ pageTest("people are found, corrected and forgotten", () => server.url, {}, asyn
   await check("the people");
 
   await page.getByRole("link", { name: "Eileen" }).click();
-  await page.evaluate(() => delete window.showSaveFilePicker);
-  const [download] = await Promise.all([page.waitForEvent("download"), new Page(page).act("edit.download", page.locator(".view-head"))]);
-  assert.deepEqual([...new Set(JSON.stringify(readArchive(await download.path())).match(/[\w-]+\.jpg/g))].sort(), ["pair.jpg", "tight.jpg"]);
+  await client.act("edit.export", page.locator(".view-head"));
+  await client.pickKind("zip");
+  const archive = readArchive(await client.download(() => client.confirmExport()));
+  assert.deepEqual([...new Set(JSON.stringify(archive).match(/[\w-]+\.jpg/g))].sort(), ["pair.jpg", "tight.jpg"]);
   await check("a person");
   await page.getByRole("option", { name: "pair.jpg" }).click();
   await eventually(async () => assert.deepEqual((await page.locator(".details-people a").allTextContents()).sort(), ["<b>Grace", "Eileen"]));
   await page.keyboard.press("Escape");
   await page.getByRole("option", { name: "pair.jpg" }).click({ modifiers: ["Control"] });
   await press(t("people.remove"));
-  await page.locator(".person-head").getByText(plural("wall.images", 1)).waitFor();
+  await page.locator(".person-head").getByText(plural("wall.photos", 1)).waitFor();
 
   await openPeople();
   await press(t("people.options"));

@@ -54,16 +54,23 @@ pageTest("a collection is filtered by country and by town", () => `${server.url}
     await page.getByRole("button", { name: /^Sintra/, pressed: true }).waitFor();
   });
 
-pageTest("a one-off result names places, and its archive has the command line's folders", () => server.url,
+pageTest("a one-off result names places, and its archive can have the command line's folders", () => server.url,
   { widths: [1440] }, async (page) => {
     const client = new Client(page);
     const paths = [...roll.events.rome, ...roll.events.sintra, roll.undated].map((name) => join(photos.path, name));
     await client.choose(paths);
-    await client.openOptions();
-    await page.getByLabel(t("choose.option.strategy.label")).selectOption("events");
+    await client.inSettings((dialog) => dialog.getByLabel(t("choose.option.strategy.label")).selectOption("events"));
     await client.startAndWait();
 
-    const folders = [...foldersOf(readArchive(await client.exportTo("zip"))).keys()].filter(Boolean).sort();
+    const downloadFolders = async () =>
+      [...foldersOf(readArchive(await client.download(() => client.confirmExport()))).keys()].filter(Boolean).sort();
+    const titles = (await client.groups()).map(({ title }) => title);
+    await client.previewExport("zip");
+    assert.deepEqual(await downloadFolders(), [...titles, t("byEvent.alone")].sort());
+
+    await client.previewExport("zip");
+    await client.exportDialog.getByLabel(t("export.datedFolders")).check();
+    const folders = await downloadFolders();
     execFileSync(process.env.ICA_TEST_PROGRAM, ["cluster", "-q", "--strategy", "events", "--link-to", copies.path, ...paths]);
     assert.deepEqual(folders, readdirSync(copies.path).sort());
     assert.match(folders[0], /^2024-09-20 .*Rome$/);

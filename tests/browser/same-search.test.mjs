@@ -7,7 +7,7 @@ import { basename, join } from "node:path";
 import { after, before } from "node:test";
 
 import { assertAccessible, assertFits, eventually, pageTest } from "./support/browser.mjs";
-import { t } from "./support/client.mjs";
+import { Client, plural, t } from "./support/client.mjs";
 import { Scratch } from "./support/images.mjs";
 import { Server } from "./support/server.mjs";
 
@@ -96,17 +96,32 @@ pageTest("every interface finds the same", () => at({}), { widths: [1440] }, asy
 });
 
 pageTest("weaker matches follow a few good ones, and are marked", () => at({ words: "mug in Lisbon" }), { widths: [360] }, async (page) => {
+  const client = new Client(page);
+  const hits = await inCollection({ text: "mug in Lisbon", weaker: true });
+  const withWeaker = page.getByRole("checkbox", { name: t("find.withWeaker") });
+  const assertExports = async (count) => {
+    await client.act("edit.export", page.locator(".find-status"));
+    await client.exportDialog.getByText(plural("export.ticked", count, { ticked: count }), { exact: true }).waitFor();
+    await page.keyboard.press("Escape");
+  };
   await page.getByText(t("find.unfiltered")).waitFor();
-  await page.getByText(t("find.weaker")).waitFor();
-  await untilShown(page, await inCollection({ text: "mug in Lisbon", weaker: true }));
+  await page.getByText(t("find.weaker"), { exact: true }).waitFor();
+  await untilShown(page, hits);
   const more = page.getByRole("button", { name: t("find.more"), exact: true });
   await more.waitFor({ state: "hidden" });
   await assertFits(page, "weaker matches");
   await assertAccessible(page, "weaker matches");
 
+  await assertExports(hits.filter(([, match]) => match !== "weak").length);
+  await withWeaker.check();
+  await assertExports(hits.length);
+
   // With `auto`, the server answers as it does to `fill` when there are enough matches.
   await page.route(/weaker=fill/, (route) => route.continue({ url: route.request().url().replace("=fill", "=auto") }));
   await page.reload();
+  await more.waitFor();
+  assert.equal(await withWeaker.count(), 0, "there is nothing to include yet");
   await more.click();
-  await page.getByText(t("find.weaker")).waitFor();
+  await page.getByText(t("find.weaker"), { exact: true }).waitFor();
+  await withWeaker.waitFor();
 });

@@ -9,7 +9,7 @@ import { basename, join } from "node:path";
 import { after, before } from "node:test";
 
 import { assertAccessible, assertFits, eventually, pageTest } from "./support/browser.mjs";
-import { plural, t } from "./support/client.mjs";
+import { Client, plural, t } from "./support/client.mjs";
 import { samples, Scratch } from "./support/images.mjs";
 import { Server } from "./support/server.mjs";
 
@@ -121,7 +121,7 @@ pageTest("a grouping by another model can be taken back", at(""), { widths: [144
     body: JSON.stringify({ settings: { describer: "none", embeddings: SIGLIP } }) });
   await eventually(async () => assert.equal((await settings())?.embeddings, SIGLIP));
   await page.reload();
-  await page.getByRole("button", { name: t("kept.more") }).click();
-  await page.getByRole("menuitem", { name: t("kept.regroupDefault") }).click();
+  await page.locator("ic-results:visible").waitFor();
+  await new Client(page).useSetting("kept.regroupDefault");
   await eventually(async () => assert.deepEqual(await settings(), { describer: "none" }));
 });

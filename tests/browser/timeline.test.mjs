@@ -85,7 +85,7 @@ pageTest("the viewer crosses days, and the selection is shared", at("timeline"),
 
   await page.locator(".day-heading b", { hasText: "24 Dec" }).click();
   await client.dock.getByText(plural("edit.imagesSelected", 5)).waitFor();
-  await page.getByRole("link", { name: t("themes.title"), exact: true }).click();
+  await client.openTab("groups");
   await client.wall.waitFor();
   await client.dock.getByText(plural("edit.imagesSelected", 5)).waitFor();
 });
@@ -120,9 +120,16 @@ pageTest("the viewer plays a slideshow and keeps favourites", at("timeline"), { 
   await heart(false).waitFor();
   await page.keyboard.press("Escape");
 
+  const favourite = page.locator(`ic-album .photo[aria-setsize="1"][aria-label="${first}"]`);
   await client.searchField.click();
   await page.getByRole("option", { name: t("find.favourites") }).click();
-  await page.locator(`ic-album .photo[aria-setsize="1"][aria-label="${first}"]`).waitFor();
+  await favourite.waitFor();
+
+  await page.locator("ic-album").getByRole("link", { name: t("tabs.photos"), exact: true }).click();
+  const chips = page.locator(".photo-lists > *");
+  await eventually(async () => assert.deepEqual(await chips.allTextContents(), [t("find.favourites")])); // No videos, nothing hidden.
+  await chips.click();
+  await favourite.waitFor();
 });
 
 pageTest("covers are as sharp as a dense screen", at(""), { widths: [360], deviceScaleFactor: 3 }, async (page) => {
@@ -186,7 +193,7 @@ pageTest("the date and the place of a day's photos are corrected", at("timeline"
 });
 
 // This comes last and runs once, because the events that it makes stay, and change the headings of the days.
-pageTest("dated snapshots open on their events, until the user chooses Themes", () => server.url, { widths: [360] }, async (page) => {
+pageTest("dated snapshots open on their events, until the user chooses Subject", () => server.url, { widths: [360] }, async (page) => {
   const client = new Client(page);
   const open = async (grouping) => {
     await page.getByRole("link", { name: "Roll", exact: true }).click();
@@ -195,11 +202,10 @@ pageTest("dated snapshots open on their events, until the user chooses Themes", 
   await page.route("**/access", (route) => route.fulfill({ json: { role: "read" } }));
   await open("groupBy.aspect.subject"); // A reader cannot make the events.
   await page.unroute("**/access");
-  await page.evaluate(() => localStorage.clear());
   await page.goBack();
-  await open("groupBy.event");
-  await client.openView("themes.title");
-  await client.waitForGrouping(t("groupBy.aspect.subject"));
+  await open("byEvent.title");
+  await client.groupBy(t("groupBy.aspect.subject"));
+  await page.evaluate(() => localStorage.clear()); // The collection has the choice, so it holds in any browser.
   await page.reload();
   await client.waitForGrouping(t("groupBy.aspect.subject"));
 });

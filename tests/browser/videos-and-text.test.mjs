@@ -9,7 +9,7 @@ import { after, before } from "node:test";
 
 import { has } from "../web/support/tools.mjs";
 import { assertAccessible, assertFits, browser, eventually, pageTest } from "./support/browser.mjs";
-import { plural, t } from "./support/client.mjs";
+import { Client, plural, t } from "./support/client.mjs";
 import { samples, Scratch, SHARED } from "./support/images.mjs";
 import { Server } from "./support/server.mjs";
 
@@ -49,6 +49,7 @@ async function open(page, folder, change) {
   await (change && ask(`collections/${id}`, "PATCH", change));
   await eventually(async () => assert.ok((await ask(`jobs?collection=${id}`)).jobs.every(({ state }) => state === "done")));
   await page.goto(`${server.url}#/c/${id}/timeline`);
+  await page.locator("ic-timeline").waitFor();
   return `collections/${id}`;
 }
 
@@ -102,7 +103,7 @@ pageTest("videos are offered, appear, play, fall back and are found", () => serv
   const player = await page.locator("video").elementHandle();
   const original = await player.evaluate((video) => video.src.split("#")[0]);
   await closeViewer(page);
-  assert.equal(await player.evaluate((video) => video.networkState === video.NETWORK_EMPTY), true);
+  await eventually(async () => assert.ok(await player.evaluate((video) => video.networkState === video.NETWORK_EMPTY)));
 
   await page.clock.install();
   await tile(page, "tour.mp4").click();
@@ -168,8 +169,7 @@ pageTest("a receipt is found by a word on it, and its text is copied", () => ser
     scratch.file("text/receipt.png", await paper.screenshot());
     await paper.close();
     const chooseMode = async (mode) => {
-      await page.getByRole("button", { name: t("kept.more"), exact: true }).click();
-      await page.getByRole("menuitem", { name: t("text.title") }).click();
+      await new Client(page).useSetting("text.title");
       await page.getByLabel(t(`text.modes.${mode}`)).check();
       await assertAccessible(page, "the choice of images to read");
       await page.keyboard.press("Escape");
