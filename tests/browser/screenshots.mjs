@@ -19,7 +19,7 @@ import { Server } from "./support/server.mjs";
 const OUT = process.env.ICA_TEST_SCREENSHOTS
   ?? fileURLToPath(new URL("../../docs/images", import.meta.url));
 const PHOTOS = process.env.ICA_TEST_PHOTOS ? photosOf(process.env.ICA_TEST_PHOTOS) : samples();
-const DESK = { width: 1440, viewport: { width: 960, height: 540 } }; // one column of rows
+const DESK = { width: 1440, viewport: { width: 1500, height: 760 } }; // four rows
 const SEARCH = { width: 1440, viewport: { width: 1200, height: 500 } };
 const PHONE = { width: 360, viewport: { width: 390, height: 780 }, colorScheme: "dark" };
 const QUERY = "snowboarder in the air";
@@ -102,7 +102,7 @@ async function search(name) {
 }
 
 try {
-  await compose("sorted.jpg", await inLibrary(DESK, rows), { scale: 1, colour: "#fff" });
+  await compose("sorted.jpg", await inLibrary(DESK, rows), { scale: 0.7, colour: "#fff" });
   await compose("web-search.png", await inLibrary(SEARCH, textSearch), { scale: 0.75, colour: "#fff" });
   await compose("web-phone.png", await inLibrary(PHONE, tour), { scale: 0.6, colour: "#fff" });
   await search("search.png");
