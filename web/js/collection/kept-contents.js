@@ -471,7 +471,7 @@ export class KeptContents extends EventTarget {
       api.outliers(this.id, { images: ids.slice(0, VOTERS).join(), grouping }).catch(() => null),
       this.byCategory ? api.review(this.id, { grouping, limit: 1 }).catch(() => null) : null]);
     // The classifier has learnt to tell a class from its twin, so the twin is seldom its second guess.
-    const home = this.clusterOf(ids[0]);
+    const home = String(this.clusterOf(ids[0]));
     const twin = review?.pairs.find((pair) => pair.includes(Number(home)) && this.cluster(home)?.ids.length === ids.length)
       ?.find((group) => group !== Number(home));
     return { nearest: near?.images.map(({ nearest }) => String(twin ?? nearest)), empty: review?.classes.filter(({ size }) => size === 0) };
