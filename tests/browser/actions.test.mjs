@@ -11,18 +11,18 @@ import { Family, HAS_CLIPS, HAS_FACES, SCREENS } from "./support/family.mjs";
 
 const family = new Family();
 const OF_PHOTOS = ["album", "favourite", "hide", "move", "similar", "correct", "cover", "new-group", "ungroup"];
-const OF_LISTS = ["album", "export", "download", "slideshow", "correct", "select-all"];
-const OF_GROUP = ["album", "rename", "merge-with", "theme", "pin-groups", "hide-groups", "slideshow", "similar", "correct"];
-const WITHOUT_SELECTION = ["albums", "clean-up", "outliers", "labels", "review", "compare"];
+const OF_LISTS = ["album", "export", "slideshow", "correct", "select-all"];
+const OF_GROUP = ["album", "rename", "merge-with", "pin-groups", "hide-groups", "slideshow", "similar", "correct"];
+const OF_THEME = ["theme", "rename-theme"];
+const WITHOUT_SELECTION = ["albums", "clean-up", "review", "compare"];
 
 /**
  * `module` is the view's key in the page's table, `own` its further actions, and `whole` those in its head.
  * With `sharesViewer`, the view before it has tried the same viewer.
  */
 const VIEWS = [
-  { name: "group", module: "", address: () => `?group=${known.group}`, whole: [...OF_GROUP, "select-all"] },
-  { name: "event", module: "", address: () => `/events?group=${known.event}`, sharesViewer: true,
-    whole: [...OF_GROUP.filter((id) => id !== "theme"), "select-all"] },
+  { name: "group", module: "", address: () => `?group=${known.group}`, whole: [...OF_GROUP, ...OF_THEME, "select-all"] },
+  { name: "event", module: "", address: () => `/events?group=${known.event}`, sharesViewer: true, whole: [...OF_GROUP, "select-all"] },
   { name: "timeline", module: "timeline", address: () => "/timeline" },
   { name: "search", module: "search", address: () => "/search?words=Sintra", whole: OF_LISTS },
   { name: "map", module: "map", address: () => "/map" },
@@ -112,16 +112,16 @@ const EFFECTS = {
   merge: decides(/^gather$/),
   "merge-with": decides(/^gather$/, chooseLast),
   theme: decides(/^theme$/, type("dialog.move input", "Others")),
+  "rename-theme": decides(/^theme$/, (client) => client.giveName("Ours")),
   "pin-groups": decides(/^pin$/),
   "hide-groups": decides(/^hide$/),
-  async export({ page, ids, start }) {
+  async export({ page, client, ids, start }) {
     await start();
-    await page.locator(`dialog.export ${ids ? `[aria-setsize="${ids.length}"]` : ".export-tile"}`).first().waitFor();
-    await page.keyboard.press("Escape");
-  },
-  async download(run) {
-    const files = readArchive(await (await downloaded(run)).path()).filter(({ name }) => /\.(jpg|png|mp4)$/i.test(name));
-    assert.ok(run.ids ? files.length === run.ids.length : files.length > 1, `${files.length} files`);
+    await client.exportDialog.locator(ids ? `.export-tiles [aria-setsize="${ids.length}"]` : ".export-tile").first().waitFor();
+    await client.pickKind("zip");
+    const archive = await downloaded({ page, start: () => client.confirmExport() });
+    const files = readArchive(await archive.path()).filter(({ name }) => /\.(jpg|png|mp4)$/i.test(name));
+    assert.ok(ids ? files.length === ids.length : files.length > 1, `${files.length} files`);
   },
   async original(run) {
     assert.ok((await downloaded(run)).url().endsWith(`/images/${run.ids[0]}/original`));
@@ -231,7 +231,7 @@ class Visit {
 
 /** The actions that a view must offer in each place. */
 const offersOf = ({ name, own = [], reorders, whole }) => ({
-  selection: [...OF_PHOTOS, ...own, "export", "download", "select-all", ...(reorders ? ["earlier", "later", "last"] : [])],
+  selection: [...OF_PHOTOS, ...own, "export", "select-all", ...(reorders ? ["earlier", "later", "last"] : [])],
   ...(name !== "map" && { viewer: [...OF_PHOTOS, ...own, "original"] }),
   ...(whole && { view: whole }),
 });
@@ -289,7 +289,7 @@ for (const { widths, viewport } of SCREENS) {
       await visit.open("/events");
       const [first, second] = (await client.groups()).filter(({ count }) => count > 1);
       await client.select(first.key);
-      await visit.assertOffers(client.selectionBar, [...OF_GROUP.filter((id) => id !== "theme"), "export", "download"]);
+      await visit.assertOffers(client.selectionBar, [...OF_GROUP, "export"]);
       await client.select(second.key);
       await client.selectionBar.getByText(plural("edit.groupsSelected", 2)).waitFor();
       await visit.run("merge", { root: client.selectionBar });

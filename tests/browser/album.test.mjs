@@ -26,6 +26,7 @@ allFolders && pageTest("100 real photos become named folders", () => server.url,
   const folders = allFolders.slice(KINDS * WIDTHS.indexOf(width)).slice(0, KINDS);
   const client = new Client(page);
   const photos = folders.flatMap(photosOf);
+  await client.startByHand();
   await client.drop(folders);
   await client.waitForChosen(photos.length);
 
@@ -33,8 +34,7 @@ allFolders && pageTest("100 real photos become named folders", () => server.url,
   const { answer } = client;
   assert.equal(answer.images.length, photos.length);
   assert.deepEqual(answer.errors, []);
-  await client.adjust();
-  await client.results.getByText(answer.reason).waitFor();
+  await client.inSettings((settings) => settings.getByText(answer.reason).waitFor());
 
   const chosen = Number(await client.slider.inputValue());
   const { levels } = answer.hierarchy;
@@ -70,11 +70,10 @@ allFolders && pageTest("100 real photos become named folders", () => server.url,
   assert.ok(images.every(({ sha256 }) => files.has(sha256)), "the original bytes");
   const shown = await client.groups();
   const inFolders = foldersOf(images);
-  inFolders.delete("unclustered");
+  inFolders.delete(t("wall.alone"));
   assert.deepEqual([...inFolders.values()].map((names) => names.length),
     shown.map(({ count }) => count));
-  assert.ok([...inFolders.keys()].some((name) => /^\d+ My best _photos_ & more$/.test(name)),
-    [...inFolders.keys()].join("; "));
+  assert.ok(inFolders.has("My best _photos_ & more"), [...inFolders.keys()].join("; "));
 
   // Nearly all photos of a kind are together: the folders are the right ones.
   const kindOf = (entry) => files.get(entry.sha256).split("/").at(-2);

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// A saved collection's views: duplicates, search, the map and folders.
+// A saved collection's views: duplicates, search, the map, exports for training, and former addresses.
 
 import assert from "node:assert/strict";
 import { readFileSync, renameSync } from "node:fs";
@@ -18,18 +18,17 @@ const kept = new Scratch();
 let server;
 let collection;
 
-const titleOf = ({ name }) => name[0].toUpperCase() + name.slice(1);
 const kindOf = (path) => basename(path).split(/-\d/)[0];
 
 /** One folder per subject, except that the last photo is misfiled. Some photos have a larger
  * copy beside them; one in another folder would not replace them, as the folders count as albums. */
-function makeFolder() {
+function makeFolder(top) {
   for (const [index, path] of samples().entries()) {
     const bytes = readFileSync(path);
     const name = basename(path);
-    photos.file(join(kindOf(path === samples().at(-1) ? samples()[0] : path), name), bytes);
+    top.file(join(kindOf(path === samples().at(-1) ? samples()[0] : path), name), bytes);
     if (index < COPIES) {
-      photos.file(join(kindOf(path), `heavier ${name}`), Buffer.concat([bytes, Buffer.alloc(bytes.length)]));
+      top.file(join(kindOf(path), `heavier ${name}`), Buffer.concat([bytes, Buffer.alloc(bytes.length)]));
     }
   }
 }
@@ -41,15 +40,19 @@ async function ask(path, body) {
   return response.json();
 }
 
-before(async () => {
-  makeFolder();
-  server = await Server.start("--collections", kept.path);
-  collection = await ask("collections", { name: "Samples", folder: photos.path });
+async function waitForJobs() {
   for (let isFinished = false; !isFinished;) {
     const { jobs } = await ask("jobs");
     isFinished = jobs.every(({ state }) => state === "done");
     await new Promise((resolve) => { setTimeout(resolve, 200); });
   }
+}
+
+before(async () => {
+  makeFolder(photos);
+  server = await Server.start("--collections", kept.path);
+  collection = await ask("collections", { name: "Samples", folder: photos.path });
+  await waitForJobs();
 });
 
 after(async () => {
@@ -71,16 +74,11 @@ const button = (page, key, values) => page.getByRole("button", { name: t(key, va
 
 /** Press Undo, and wait for the response: the message closes before the request is sent. */
 async function undo(page) {
-  const [response] = await Promise.all([page.waitForResponse(/\/undo\b/), button(page, "edit.undo").click()]);
+  const [response] = await Promise.all([page.waitForResponse(/\/undo\b/), page.locator("ic-undo-bar").getByRole("button", { name: t("edit.undo") }).click()]);
   assert.ok(response.ok(), `undo: ${response.status()}`);
 }
 
-/** The names in the archive that a button makes. */
-async function archiveOf(page, key, nameOf = basename) {
-  await page.evaluate(() => { delete window.showSaveFilePicker; });
-  const [download] = await Promise.all([page.waitForEvent("download"), button(page, key).click()]);
-  return readArchive(await download.path()).map(({ name }) => nameOf(name));
-}
+const namesIn = (archive) => readArchive(archive).map(({ name }) => name);
 
 async function assertGood(page, what) {
   await assertFits(page, what);
@@ -122,15 +120,17 @@ pageTest("duplicates are compared, decided by key and listed", at("duplicates"),
   assert.ok(path.startsWith(photos.path) && !path.includes("heavier"), path);
   assert.ok(readFileSync(path).length > 0, "nothing is deleted");
   await button(page, "cleanUp.free").click();
-  assert.deepEqual(await archiveOf(page, "edit.zip"), ["groups.csv", basename(path)]);
+  const archive = await new Client(page).download(() => button(page, "edit.zip").click());
+  assert.deepEqual(namesIn(archive).map((name) => basename(name)), ["groups.csv", basename(path)]);
 });
 
 pageTest("a copy is not listed when the one that stays has gone meanwhile", at("duplicates"),
   { widths: [1440], tolerate: /status of 404/ }, async (page) => {
     const view = page.locator("ic-clean-up");
+    await view.locator("[data-section=duplicates]").getByText(String(COPIES)).waitFor();
     await button(page, "cleanUp.acceptAll").click();
     await button(page, "cleanUp.accept").click();
-    await view.locator("[data-section=duplicates]").getByText("0").waitFor();
+    await view.locator("[data-section=duplicates]").waitFor({ state: "detached" }); // An empty queue is not listed.
     const gone = join(photos.path, kindOf(samples()[0]), `heavier ${basename(samples()[0])}`);
     renameSync(gone, join(kept.path, "aside"));
     try {
@@ -151,7 +151,7 @@ pageTest("images are found by words, filters and likeness, and make a group", at
     // Touch screens show this button only to a keyboard; first-run.test.mjs uses the viewer's.
     const findSimilar = () => (width < 600 ? view.locator(".find-like").first().dispatchEvent("click")
       : view.locator(".find-like").first().click());
-    await found.getByText(plural("wall.images", count), { exact: true }).waitFor();
+    await found.getByText(plural("wall.photos", count), { exact: true }).waitFor();
     await assertGood(page, "search");
     await button(page, "find.filters").click();
 
@@ -174,7 +174,7 @@ pageTest("images are found by words, filters and likeness, and make a group", at
     await found.getByText(plural("find.alike", COPIES)).waitFor();
     await page.getByLabel(t("find.words")).fill("");
     await view.getByLabel(t("find.copies")).uncheck();
-    await found.getByText(plural("wall.images", count), { exact: true }).waitFor();
+    await found.getByText(plural("wall.photos", count), { exact: true }).waitFor();
 
     const colours = view.getByRole("group", { name: t("find.colour") }).getByRole("button");
     const colour = await colours.last().getAttribute("data-colour");
@@ -182,7 +182,7 @@ pageTest("images are found by words, filters and likeness, and make a group", at
     await page.waitForURL(({ hash }) => hash.includes(`colour=${colour}`)); // a reload finds it there
     await page.reload();
     await view.locator(`[data-colour=${colour}][aria-pressed=true]`).click();
-    await found.getByText(plural("wall.images", count), { exact: true }).waitFor();
+    await found.getByText(plural("wall.photos", count), { exact: true }).waitFor();
 
     await page.evaluate(() => scrollTo(0, 0)); // On a phone, the colours are below the first screen.
     await dropFiles(page, view.locator(".find-status"), [kept.file("none.jpg", "no image")]);
@@ -262,8 +262,8 @@ pageTest("images are selected on the map and leave their groups", at("map"), { w
 pageTest("groups are sorted, and a selection goes from view to view and into an archive", at(""),
   { widths: [1440], tolerate: /status of 400/ }, async (page) => {
     const client = new Client(page);
-    await client.adjust();
-    await page.getByLabel(t("wall.order")).selectOption("name");
+    await client.tool("wall.order").click();
+    await page.getByRole("menuitemradio", { name: t("wall.orders.name") }).click();
     await page.reload();
     await client.waitForResults();
     const groups = await eventually(async () => {
@@ -275,9 +275,10 @@ pageTest("groups are sorted, and a selection goes from view to view and into an 
     });
 
     await client.select(groups[0].key);
-    await client.openView("map.title");
+    await client.setLayout("map");
     await page.getByText(plural("edit.imagesSelected", groups[0].count)).waitFor();
-    assert.equal((await archiveOf(page, "edit.download")).length, groups[0].count + 1);
+    await client.act("edit.export");
+    assert.equal(namesIn(await client.download(() => client.confirmExport())).length, groups[0].count + 1);
     await button(page, "edit.clearSelection").click();
 
     await client.searchField.fill("heavier");
@@ -287,9 +288,10 @@ pageTest("groups are sorted, and a selection goes from view to view and into an 
     await button(page, "find.filters").click();
     await page.locator("ic-search").getByLabel(t("lightbox.size")).selectOption({ index: 4 });
     await page.locator(".found").getByText(t("find.none")).waitFor();
-    await page.getByRole("link", { name: t("themes.title") }).click();
+    await client.openTab("groups");
     await page.locator(".card.has-selected .card-open").click();
     await client.view.locator(".selected").waitFor();
+    await button(page, "edit.clearSelection").click(); // The group's actions give way to those of a selection.
     await client.useInGroup("find.moreLikeThis");
     await page.locator(".likeness").getByText(t("find.like", { name: groups[0].title })).waitFor();
   });
@@ -313,92 +315,52 @@ pageTest("another grouping is made, compared with the first and removed", at("co
   await view.getByText(t("compare.none")).waitFor();
 });
 
-pageTest("an image that fits its group least is moved, or left", at("outliers"), {}, async (page) => {
-  const view = page.locator("ic-outliers");
-  const { groups: [group, other] } = await ask(`collections/${collection.id}/groups?members=100`);
-  // A moved image counts as answered, so a merge misplaces this one.
-  const decide = (decision) => ask(`collections/${collection.id}/decisions`, { kind: "gather", ...decision });
-  await decide({ into: "new", text: titleOf(other), images: other.members.slice(1) });
-  await decide({ group: group.id, groups: [other.id] });
+pageTest("a correction of the folders is in the exports for training", () => server.url, {}, async (page, _, context) => {
+  const client = new Client(page);
+  const [folder, name] = [kindOf(samples()[0]), basename(samples().at(-1))];
+  const own = new Scratch(); // Undo would not remove a grouping from the other tests' collection.
+  context.after(() => own.remove());
+  makeFolder(own);
+  const { id } = await ask("collections", { name: "Training", folder: own.path });
+  await waitForJobs();
+  await page.goto(`${server.url}#/c/${id}`);
+  await client.pickGrouping(t("mine.short"));
+  await page.getByRole("radio", { name: t("mine.from.folders") }).check();
+  await button(page, "mine.start").click();
+  await client.waitForGrouping(t("mine.short"));
+  const { images } = await ask(`collections/${id}/images?limit=${count}`);
+  await ask(`collections/${id}/decisions`, { kind: "gather", grouping: (await ask(`collections/${id}`)).chosen_grouping,
+    into: "new", text: "<b>lamp", images: [images.find((image) => image.name.endsWith(name)).id] });
+  await waitForJobs();
   await page.reload();
-  const card = view.locator(".doubt").first();
-  await card.getByText(t("outliers.doubt", { group: titleOf(group), other: titleOf(other) })).waitFor();
-  const name = await card.locator(".doubt-name").getAttribute("title");
-  await assertGood(page, "outliers");
-
-  await card.locator(".doubt-picture").focus();
-  await page.keyboard.press("m");
-  await view.getByText(plural("edit.moved", 1, { title: titleOf(other) })).waitFor();
-  await view.getByTitle(name).waitFor({ state: "detached" });
-  await undo(page);
-  await view.getByTitle(name).waitFor();
-  await card.getByRole("button", { name: t("outliers.move", { group: titleOf(other) }) }).focus();
-  await page.keyboard.press("x");
-  await view.getByTitle(name).waitFor({ state: "detached" });
-  await undo(page);
-  await view.getByTitle(name).waitFor();
-  await card.getByRole("button", { name: t("outliers.fits") }).click();
-  await view.getByTitle(name).waitFor({ state: "detached" });
-  await page.reload();
-  await view.getByRole("status").filter({ hasText: /./ }).waitFor();
-  assert.equal(await view.getByTitle(name).count(), 0, "not asked again");
-});
-
-pageTest("images in a wrong folder are reviewed by keyboard and exported", at("labels"), {}, async (page) => {
-  const view = page.locator("ic-labels");
-  const misplaced = samples().at(-1);
-  const words = t("labels.doubt", { label: kindOf(samples()[0]), likely: kindOf(misplaced) });
-  const card = view.locator(".doubt", { hasText: words });
-  await card.waitFor();
-  await assertGood(page, "folders");
-  const { examples } = await ask(`collections/${collection.id}/labels`);
-  for (const label of [kindOf(samples()[0]), kindOf(misplaced)]) {
-    const first = card.getByRole("button", { name: `${t("labels.typical", { label })}: 1` });
-    assert.match(await first.locator("img").getAttribute("src"),
-      new RegExp(`/images/${examples.find((one) => one.label === label).images[0]}/preview`));
-  }
-  const press = async (key) => {
-    await card.locator(".doubt-picture").focus();
-    await page.keyboard.press(key);
-  };
-  const chosen = (key, label) => card.getByRole("button", { name: t(key, { label }), pressed: true }).waitFor();
-  await press("r");
-  await chosen("labels.right", kindOf(samples()[0]));
-  await press("w");
-  await chosen("labels.wrong", kindOf(misplaced));
-  await press("x");
-  await chosen("labels.exclude");
-  await page.reload();
-  await chosen("labels.exclude");
-  await press("c");
-  await page.keyboard.type("<b>lamp");
-  await page.keyboard.press("Enter");
-  await chosen("labels.wrong", "<b>lamp");
-  await page.reload();
-  await chosen("labels.wrong", "<b>lamp");
-
-  await button(page, "labels.export").click();
-  await assertGood(page, "dataset export");
-  const [download] = await Promise.all([page.waitForEvent("download"), button(page, "labels.changes").click()]);
-  const target = `_b_lamp/${basename(misplaced)}`;
-  assert.deepEqual(readFileSync(await download.path(), "utf8").split("\r\n").slice(1),
-    [`${kindOf(samples()[0])}/${basename(misplaced)},,<b>lamp,${kindOf(samples()[0])},relabelled,,${target}`, ""]);
-  const names = await archiveOf(page, "labels.folders", String);
+  await client.previewExport("changes");
+  await assertGood(page, "exports for training");
+  const target = `_b_lamp/${name}`;
+  assert.deepEqual(readFileSync(await client.download(() => client.confirmExport()), "utf8").split("\r\n").slice(1),
+    [`${folder}/${name},,<b>lamp,${folder},relabelled,,${target}`, ""]);
+  const names = namesIn(await client.exportTo("training"));
   assert.equal(names.length, count);
   assert.ok(names.includes(target), names.join());
 });
 
-pageTest("a review of labels resumes at the first undecided image", at("labels"), { widths: [390] }, async (page) => {
-  const { images } = await ask(`collections/${collection.id}/images?limit=9`);
-  await page.route("**/labels?*", async (route) => {
-    const found = await (await route.fetch()).json();
-    const doubts = images.map(({ id, name }, i) => ({ ...found.doubts[0], image: id, path: name, excluded: false,
-      decided: i === 6 || i === 8 ? null : found.doubts[0].label }));
-    await route.fulfill({ json: { ...found, doubts } });
-  });
-  await page.reload();
-  const focused = (index) => page.locator(".doubt:focus-within").getByTitle(images[index].name, { exact: true }).waitFor();
-  await focused(6);
-  await page.keyboard.press("r");
-  await focused(8);
+pageTest("former addresses open the views that replaced theirs", () => server.url, { widths: [1440] }, async (page) => {
+  const client = new Client(page);
+  const open = async (address, tab) => {
+    await page.goto("about:blank"); // Otherwise the last view could be taken for this one.
+    await page.goto(at(address)());
+    await page.locator(".kept-views [aria-current=page]", { hasText: t(`tabs.${tab}`) }).waitFor();
+  };
+  const { groups: [group] } = await ask(`collections/${collection.id}/groups`);
+  await open("duplicates", "review");
+  await page.locator("ic-clean-up [data-section=duplicates][aria-pressed=true]").waitFor();
+  await open("outliers", "review");
+  await page.locator(".queues [aria-pressed=true]").waitFor();
+  await open("labels", "review");
+  await page.getByRole("radio", { name: t("mine.from.folders"), checked: true }).waitFor();
+  await open("events", "groups");
+  await page.getByRole("button", { name: t("byEvent.title"), pressed: true }).waitFor();
+  await open(`?group=${group.id}`, "groups"); // The trips are the chosen grouping now.
+  await client.waitForPhotos(group.images);
+  await client.backToWall();
+  await client.waitForGrouping(t("groupBy.aspect.subject"));
 });

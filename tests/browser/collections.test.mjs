@@ -40,6 +40,8 @@ pageTest("what was kept survives a reload and a killed server", url, { widths: [
     await client.merge([first.key, second.key]);
     await keep(client, `Kept ${width}`);
     await client.waitForCards(KINDS - 1);
+    assert.deepEqual(await page.locator(".kept-views > *").allTextContents(),
+      ["photos", "groups", "albums", "review"].map((tab) => t(`tabs.${tab}`)));
     await eventually(async () =>
       assert.deepEqual((await sizes(client))[0], ["Signals", 10], "names and merges go along"));
     const { groupings } = await (await fetch(`${server.api}/v1/collections/${page.url().split("/").at(-1)}`)).json();
@@ -95,7 +97,6 @@ test("groups are moved, hidden, cut anew and undone on the server", async () => 
   await client.dock.getByText(t("kept.did.hide", { title: "" }).slice(0, -1)).waitFor();
   await client.backToWall();
   await client.waitForCards(KINDS); // one more, one less
-  await client.adjust();
   const size = page.viewportSize();
   await page.setViewportSize({ width: 320, height: 700 });
   await eventually(async () => {
@@ -118,6 +119,7 @@ test("another window learns what was decided, photos are added, and all is forgo
   const client = new Client(page);
   const scratch = new Scratch();
   const sidecar = `${basename(samples()[0], ".jpg")}.xmp`;
+  await client.startByHand();
   await client.fileInput.setInputFiles([...samples(3), scratch.file(sidecar, "<x/>")]);
   await client.waitForChosen(samples(3).length);
   await client.startAndWait();
@@ -135,17 +137,35 @@ test("another window learns what was decided, photos are added, and all is forgo
   await other.card(group.key).getByText("Seen by both", { exact: true }).waitFor();
   await other.dock.getByText(t("kept.elsewhere", { what: t("edit.renamed", { title: "Seen by both" }) }))
     .waitFor();
+
+  await other.openTab("albums");
+  await other.button("albums.new").click();
+  await other.giveName("Beach");
+  const what = t("albums.did.new", { title: "Beach" });
+  await client.button("edit.undoWhat", { what }).getByText(t("edit.undoWhat", { what })).waitFor();
   await second.finish();
 
+  const phone = await openPage(page.url(), { width: 360 }); // Its button has no room for words, so the first press only tells.
+  const third = new Client(phone);
+  const albums = async () => (await (await fetch(`${server.api}/v1/collections/${page.url().split("/").at(-1)}/albums`)).json())
+    .albums.map(({ name }) => name);
+  await third.button("edit.undoWhat", { what }).click();
+  await third.dock.getByText(what, { exact: true }).waitFor();
+  assert.deepEqual(await albums(), ["Beach"]);
+  await third.dock.getByRole("button", { name: t("edit.undo"), exact: true }).click();
+  await third.dock.getByText(t("edit.undone", { what })).waitFor();
+  assert.deepEqual(await albums(), []);
+  await phone.finish();
+  await client.button("edit.undoWhat", { what: t("edit.renamed", { title: "Seen by both" }) }).waitFor();
+
   await page.locator("ic-collection input.files").setInputFiles(samples().slice(3, 5));
-  await page.getByRole("heading", { name: new RegExp(`^${plural("wall.images", 20)}`) }).waitFor();
+  await page.getByRole("heading", { name: new RegExp(`^${plural("wall.photos", 20)}`) }).waitFor();
   const added = await page.locator("ic-collection .notice .text",
     { hasText: plural("kept.addedTo", 2, { groups: "" }) }).textContent();
   await eventually(async () =>
     assert.ok((await client.groups()).some(({ title }) => added.endsWith(`${title} (2)`)), added));
 
-  await page.locator(".kept-tools").getByRole("button", { name: t("kept.more") }).click();
-  await page.getByRole("menuitem", { name: t("kept.forgetMenu") }).click();
+  await client.useSetting("kept.forgetMenu");
   await client.button("kept.forget").click();
   await page.locator("ic-chooser").waitFor();
   await page.locator(".collection", { hasText: "Windows" }).waitFor({ state: "detached" });
@@ -160,7 +180,7 @@ test("a folder of this computer is opened, its groups merged by dragging and tak
   await page.getByRole("alert").filter({ hasText: "/no/such/folder" }).waitFor();
   await client.chooseFolder(dirname(samples()[0]));
   await client.waitForCards(KINDS);
-  await page.locator(".kept-names", { hasText: plural("wall.images", samples().length) }).waitFor();
+  await page.locator(".kept-names", { hasText: plural("wall.photos", samples().length) }).waitFor();
 
   const [first, second] = await client.groups();
   await page.route(/\/decisions$/, async (route) => { // The revision rises, as at the end of the import.
@@ -186,11 +206,11 @@ test("a folder that has moved is given its new place", async (context) => {
   const client = new Client(page);
   await client.button("kept.ownFolder").click();
   await client.chooseFolder(join(top, "old"));
-  await page.locator(".kept-names", { hasText: plural("wall.images", 3) }).waitFor();
+  await page.locator(".kept-names", { hasText: plural("wall.photos", 3) }).waitFor();
   renameSync(join(top, "old"), join(top, "new"));
-  await client.button("kept.update").click();
+  await client.useSetting("kept.update");
   await client.button("kept.relocate").click();
   await client.chooseFolder(join(top, "new"));
-  await page.getByTitle(join(top, "new")).getByText(plural("wall.images", 3), { exact: true }).waitFor();
+  await page.getByTitle(join(top, "new")).getByText(plural("wall.photos", 3), { exact: true }).waitFor();
   await page.finish();
 });

@@ -155,7 +155,7 @@ pageTest("a trip is previewed and sent", () => `${server.url}#/c/${id}`, { width
   await context.test("the event, as a folder with file names", async () => {
     await preview("gallery");
     assert.match(await dialog.getByLabel(t("export.title")).inputValue(), /^Lisbon/);
-    await dialog.getByLabel(t("export.kind.folder")).check();
+    await client.pickKind("folder");
     await dialog.getByLabel(t("export.showNames")).check();
     await checkFolder(await download());
   });

@@ -10,7 +10,7 @@ import { after, before } from "node:test";
 
 import { Client } from "../../clients/javascript/image-cluster-ai.js";
 import { assertAccessible, eventually, openPage, pageTest } from "./support/browser.mjs";
-import { t } from "./support/client.mjs";
+import { Client as PageClient, plural, t } from "./support/client.mjs";
 import { samples, Scratch } from "./support/images.mjs";
 import { Server } from "./support/server.mjs";
 
@@ -39,12 +39,13 @@ after(async () => {
 
 pageTest("the role decides what the page offers", () => server.url, { tolerate: /status of 401/, widths: [1280] },
   async (page) => {
+    const client = new PageClient(page);
     const owner = await openPage(server.url, { tolerate: /status of 40[14]/ });
     await owner.request.post(new URL("v1/session", server.url).href, { data: { key: anna } });
     await owner.reload();
     await owner.getByRole("link", { name: "Shop" }).click();
-    await owner.getByRole("button", { name: t("kept.more") }).click();
-    await owner.getByRole("menuitem", { name: t("share.menu") }).click();
+    await owner.locator("ic-collection .card").first().waitFor();
+    await new PageClient(owner).useSetting("share.menu");
     const sharing = owner.getByRole("dialog");
     for (const [name, role] of [["Nobody", "alert"], ["Ben", "listitem"]]) {
       await sharing.getByLabel(t("share.key")).fill(name);
@@ -71,33 +72,37 @@ pageTest("the role decides what the page offers", () => server.url, { tolerate: 
     await shown.locator(".kept-names").getByText(t("kept.readOnly")).waitFor();
     await eventually(async () => assert.equal(await shown.locator(".edits:visible").count(), 0));
 
-    assert.equal(await shown.locator("a[href$='/clean-up']").count(), 0);
+    assert.deepEqual(await shown.locator(".kept-views a").allTextContents(), ["photos", "groups", "albums"].map((tab) => t(`tabs.${tab}`)));
+    assert.deepEqual(await shown.locator(".group-by button:visible").allTextContents(), [t("groupBy.aspect.subject")],
+      "any other would add a grouping");
+    await client.inSettings(async (settings) =>
+      assert.deepEqual(await settings.locator(".own-settings button:visible").allTextContents(), [t("compare.title")]));
 
     const home = page.url();
     await page.goto(`${home}/timeline`);
     await shown.locator(".photo").first().click({ modifiers: ["Control"] });
     await shown.locator("ic-selection-bar [data-action]").first().waitFor();
     assert.deepEqual(await shown.locator("ic-selection-bar [data-action]").evaluateAll((nodes) => nodes.map(({ dataset }) => dataset.action)),
-      ["export", "download", "similar", "select-all"]);
+      ["export", "similar", "select-all"]);
     await page.goto(`${home}/albums`);
-    await shown.getByRole("link", { name: t("find.favourites") }).waitFor();
+    await shown.getByText(t("albums.none"), { exact: true }).waitFor();
     assert.equal(await shown.getByRole("button", { name: t("albums.new") }).count(), 0);
 
     await page.goto(`${home}/compare`);
     await shown.getByText(t("compare.none")).waitFor();
     assert.equal(await shown.locator(".kept-body button:visible").count(), 0);
-    assert.equal(await shown.getByRole("link", { name: t("byEvent.title") }).count(), 0, "it would add a grouping");
 
     await sharing.getByLabel("Ben").selectOption("write");
-    await shown.getByRole("button", { name: t("kept.more") }).click();
+    await shown.getByRole("button", { name: t("kept.add") }).waitFor();
+    await client.openSettings();
     await owner.finish();
-    const rename = page.getByRole("menuitem", { name: t("kept.rename") });
+    const rename = client.button("kept.rename");
     await rename.waitFor();
-    assert.equal(await page.getByRole("menuitem", { name: t("kept.forgetMenu") }).count(), 0);
+    assert.equal(await client.button("kept.forgetMenu").count(), 0);
     await rename.click();
     await shown.locator(".kept-names input").fill("Store");
     await page.keyboard.press("Enter");
     await shown.getByRole("heading", { name: "Store" }).waitFor();
     await shown.locator("input.files").setInputFiles(samples().slice(2, 7));
-    await shown.locator(".kept-names").getByText("7 images").waitFor();
+    await shown.locator(".kept-names").getByText(plural("wall.photos", 7)).waitFor();
   });
