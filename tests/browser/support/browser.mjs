@@ -16,7 +16,7 @@ export const AXE = require("axe-core").source;
 const SIZES = { 360: { width: 360, height: 740 }, 1440: { width: 1440, height: 900 } };
 const RETRY_MS = 50;
 const LAYOUT_TIMEOUT_MS = 10_000;
-const TIMEOUT_MS = Number(process.env.ICA_TEST_TIMEOUT_MS ?? (process.env.ICA_TEST_SANITIZE ? 180_000 : 60_000));
+const TIMEOUT_MS = process.env.ICA_TEST_SANITIZE ? 180_000 : 60_000;
 // Messages between Chromium's processes take time, and so does optimising scripts that run for seconds.
 // Benchmarks keep both, as users have them. The list of features replaces Playwright's, whose one comes first.
 const SHORTCUTS = process.argv[1].endsWith(".test.mjs")
