@@ -93,6 +93,16 @@ int ica_assignment_compare(const void *a, const void *b)
                      ((const struct ica_assignment *)b)->image);
 }
 
+const struct ica_assignment *ica_grouping_find_assignment(const struct ica_grouping *grouping,
+                                                          int64_t image)
+{
+    const struct ica_assignment wanted = {.image = image};
+    return grouping->n_assignments == 0
+               ? NULL
+               : bsearch(&wanted, grouping->assignments, grouping->n_assignments, sizeof wanted,
+                         ica_assignment_compare);
+}
+
 int ica_group_text_compare(const void *a, const void *b)
 {
     return ICA_ORDER(((const struct ica_group_text *)a)->group,

@@ -259,6 +259,10 @@ int ica_number_compare(const void *a, const void *b);
 int ica_assignment_compare(const void *a, const void *b);
 int ica_group_text_compare(const void *a, const void *b);
 
+/* NULL if the image is new to the grouping. */
+const struct ica_assignment *ica_grouping_find_assignment(const struct ica_grouping *grouping,
+                                                          int64_t image);
+
 /* Sort in place and drop duplicates; returns how many are left. */
 size_t ica_numbers_sort_unique(int64_t numbers[], size_t n);
 

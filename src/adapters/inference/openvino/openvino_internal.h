@@ -10,7 +10,7 @@
 #include "base/error.h"
 #include "ports/inference.h"
 
-/* ---- Errors ---- */
+/* ---- Errors (openvino_tensor.c, which needs no other file) ---- */
 
 /* Log OpenVINO's error text (which OpenVINO owns) and set `err` to "WHAT failed". Returns
  * ICA_EMODEL. */

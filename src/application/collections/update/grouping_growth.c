@@ -52,16 +52,6 @@ bool ica_grouping_lacks_keys(const struct ica_grouping *grouping)
     return lacks;
 }
 
-const struct ica_assignment *ica_grouping_find_assignment(const struct ica_grouping *grouping,
-                                                          int64_t image)
-{
-    const struct ica_assignment wanted = {.image = image};
-    return grouping->n_assignments == 0
-               ? NULL
-               : bsearch(&wanted, grouping->assignments, grouping->n_assignments, sizeof wanted,
-                         ica_assignment_compare);
-}
-
 /* ---- Input ---- */
 
 /* The part for an image that was `found` in one group and is `now` in another. */

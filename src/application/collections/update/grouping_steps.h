@@ -40,10 +40,6 @@ enum ica_status ica_grouping_put(struct ica_collections *collections,
                                  const struct ica_grouping *grouping, int64_t next_group,
                                  struct ica_error *err) ICA_MUST_CHECK;
 
-/* NULL if the image is new to the grouping. */
-const struct ica_assignment *ica_grouping_find_assignment(const struct ica_grouping *grouping,
-                                                          int64_t image);
-
 /* Whether it was sorted by names before format 14. Such a grouping is never regrouped unasked. */
 bool ica_grouping_lacks_keys(const struct ica_grouping *grouping);
 
