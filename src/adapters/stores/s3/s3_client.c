@@ -48,8 +48,8 @@ struct ica_s3_client {
     enum ica_status outage;
     /* If a missing permission caused the outage, only this operation can end it. */
     const char *denied;
-    char withheld[128];           /* the last key that was logged as such */
-    CURL *idle[MAX_IDLE_HANDLES]; /* Each keeps its connection. */
+    char withheld[ICA_S3_KEY_SIZE]; /* the last key that was logged as such */
+    CURL *idle[MAX_IDLE_HANDLES];   /* Each keeps its connection. */
     size_t n_idle;
 };
 
