@@ -11,6 +11,7 @@
 #include "base/memory.h"
 #include "cli/contents_table.h"
 #include "domain/best_copy.h"
+#include "domain/reason.h"
 #include "domain/themes/contents.h"
 
 #define COLUMNS_BEFORE   16 /* number, count and the blanks around them */
@@ -255,14 +256,14 @@ static void siglip_coverage(struct table *table)
     if (result->siglip.n_seen == 0) {
         return;
     }
-    ica_write(table->out, "SigLIP saw %zu of %zu", result->siglip.n_seen, result->n_images);
+    ica_write(table->out, ". SigLIP saw %zu of %zu", result->siglip.n_seen, result->n_images);
     if (result->siglip.n_seen < result->n_images) {
         ica_write_text(table->out, "; --effort best adds the rest");
     }
     if (result->siglip.rest_s > 0) {
         ica_write(table->out, ", in about %zu min", (size_t)(result->siglip.rest_s / 60) + 1);
     }
-    ica_write_text(table->out, ".\n");
+    ica_write_text(table->out, ".");
 }
 
 static void foot(struct table *table, size_t n_themes, size_t n_groups)
@@ -280,12 +281,15 @@ static void foot(struct table *table, size_t n_themes, size_t n_groups)
     if (n_alone > 0) {
         ica_write(table->out, ", %zu ungrouped", n_alone);
     }
-    ica_write(table->out, " (%.2f s, %s@%s)\n", result->timings.total_s, result->model.name,
+    ica_write(table->out, " (%.2f s, %s@%s)", result->timings.total_s, result->model.name,
               result->model.version);
     siglip_coverage(table);
+    ica_write_text(table->out, "\n");
     near_duplicates(table);
     best_copies(table);
-    ica_write_wrapped(table->out, result->reason, 0, table->console->columns);
+    if (!ica_reason_only_counts(&result->clustering, result->language, result->reason)) {
+        ica_write_wrapped(table->out, result->reason, 0, table->console->columns);
+    }
     if (n_themes > 0) {
         ica_write_wrapped(table->out,
                           "--all-groups lists every group, with its most typical images.", 0,

@@ -411,6 +411,16 @@ void ica_reason_write_corrected(const struct ica_clustering *clustering, enum ic
     (void)write_phrase(&writer, CORRECTED, text, ICA_MAX_REASON);
 }
 
+bool ica_reason_only_counts(const struct ica_clustering *clustering, enum ica_language language,
+                            const char *text)
+{
+    char counts[ICA_MAX_REASON];
+    struct writer writer = {.clustering = clustering, .language = language};
+    set_found(&writer);
+    (void)write_phrase(&writer, SORTED, counts, sizeof counts);
+    return strcmp(text, counts) == 0;
+}
+
 void ica_reason_write_counts(size_t n_images, struct ica_tally found, enum ica_language language,
                              char text[ICA_MAX_REASON])
 {

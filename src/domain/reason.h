@@ -13,6 +13,10 @@ void ica_reason_write(const struct ica_clustering_options *options,
                       const struct ica_clustering *clustering, enum ica_language language,
                       char text[ICA_MAX_REASON]);
 
+/* Whether `text` says no more about the clustering than how many images and groups it has. */
+bool ica_reason_only_counts(const struct ica_clustering *clustering, enum ica_language language,
+                            const char *text);
+
 /* The explanation for groups that a user has corrected, which no strategy accounts for. */
 void ica_reason_write_corrected(const struct ica_clustering *clustering, enum ica_language language,
                                 char text[ICA_MAX_REASON]);

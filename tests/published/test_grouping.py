@@ -67,7 +67,7 @@ class Grouping(unittest.TestCase):
         for themes in ("auto", "on"):
             result = self.run_program("cluster", self.photos, "--themes", themes, "--format", "json")
             self.assertEqual(groups_of(json.loads(result)), kinds)
-        self.assertIn("SigLIP saw 40 of 40.", self.run_program("cluster", self.photos))
+        self.assertRegex(self.run_program("cluster", self.photos), r"\n40 images in 4 groups \(.*\)\. SigLIP saw 40 of 40\.\n$")
 
     def count_reads(self, *arguments):
         """How often the program reads a texture, which it does for each decoding, and its output."""
