@@ -9,6 +9,9 @@
 #define MAX_PATH_BYTES 4096
 #define MAX_LINE_BYTES 2048
 
+#define MIN_DECODER_BYTES (UINT64_C(512) << 20) /* a helper's libraries count against its limit */
+#define BYTES_PER_DECODER (UINT64_C(256) << 20)
+
 typedef uint64_t read_limit(const char *folder, bool is_v2);
 
 /* The first or second number in a file; UINT64_MAX for "max", for -1, or without the file. */
@@ -88,4 +91,20 @@ uint64_t ica_cgroup_memory_limit(const char *root)
 uint64_t ica_cgroup_cpu_limit(const char *root)
 {
     return find_least(root, "cpu", read_cpus);
+}
+
+static uint64_t clamp(uint64_t value, uint64_t least, uint64_t most)
+{
+    value = value < least ? least : value;
+    return value < most ? value : most;
+}
+
+uint64_t ica_cgroup_decoder_bytes(const char *root, uint64_t most_bytes)
+{
+    return clamp(ica_cgroup_memory_limit(root) / 2, MIN_DECODER_BYTES, most_bytes);
+}
+
+size_t ica_cgroup_n_decoders(const char *root, size_t n_threads)
+{
+    return (size_t)clamp(ica_cgroup_memory_limit(root) / BYTES_PER_DECODER, 1, n_threads);
 }

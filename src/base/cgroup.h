@@ -5,6 +5,7 @@
 #ifndef ICA_BASE_CGROUP_H
 #define ICA_BASE_CGROUP_H
 
+#include <stddef.h>
 #include <stdint.h>
 
 /* The memory limit in bytes. */
@@ -12,5 +13,13 @@ uint64_t ica_cgroup_memory_limit(const char *root);
 
 /* The CPU quota in processors, rounded up. */
 uint64_t ica_cgroup_cpu_limit(const char *root);
+
+/* What decoding one image may take: half of the memory limit, but at least 512 MiB, and never more
+ * than `most_bytes`. Kubernetes kills the whole container when it runs out of memory, so a decoder
+ * has to refuse a large image before that. */
+uint64_t ica_cgroup_decoder_bytes(const char *root, uint64_t most_bytes);
+
+/* The number of decoder processes: one per 256 MiB of the memory limit, from 1 to `n_threads`. */
+size_t ica_cgroup_n_decoders(const char *root, size_t n_threads);
 
 #endif

@@ -11,6 +11,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "base/cgroup.h"
 #include "domain/image/image.h"
 
 #if defined(__SANITIZE_ADDRESS__) || defined(__SANITIZE_THREAD__)
@@ -52,6 +53,7 @@ void ica_helper_limit(unsigned seconds)
 struct ica_helper_input ica_helper_begin(unsigned seconds, enum ica_sandbox_files files)
 {
     ica_helper_limit(seconds);
+    ica_helper_limit_memory(ica_cgroup_decoder_bytes("", ICA_DEFAULT_MAX_DECODE_BYTES));
     struct stat st;
     struct ica_helper_input input = {0};
     void *bytes = fstat(STDIN_FILENO, &st) == 0 && st.st_size > 0

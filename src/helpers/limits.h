@@ -15,11 +15,12 @@ struct ica_helper_input {
 };
 
 /* Call first. From then on the process dies after `seconds` of processor time or when the main
- * program exits, is limited to 1.5 GiB of memory, and can access only `files`. Stricter inherited
- * limits still apply. */
+ * program exits, is limited to the memory of ica_cgroup_decoder_bytes(), and can access only
+ * `files`. Stricter inherited limits still apply. */
 struct ica_helper_input ica_helper_begin(unsigned seconds, enum ica_sandbox_files files);
 
-/* Only the limits of ica_helper_begin(), without its input and sandbox. */
+/* Only the limits of ica_helper_begin(), for a tool such as ffmpeg. It gets 1.5 GiB in any cgroup,
+ * because the limit counts address space, of which its libraries take much. */
 void ica_helper_limit(unsigned seconds);
 
 /* For a long-lived process: only limit memory to `bytes` and disable core dumps. */

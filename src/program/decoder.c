@@ -3,6 +3,7 @@
 #include "adapters/decoding/lcms/lcms_colour.h"
 #include "adapters/decoding/local_decoder/local_decoder.h"
 #include "adapters/decoding/sandboxed_decoder/sandboxed_decoder.h"
+#include "base/cgroup.h"
 #include "base/log.h"
 #include "program/codecs/codecs.h"
 #include "program/program.h"
@@ -19,7 +20,7 @@ static enum ica_status open_sandbox(struct program *program, const struct ica_se
     const struct ica_sandbox_config config = {
         .limits = *limits,
         .max_file_bytes = (size_t)settings->max_file_size_bytes,
-        .n_workers = n_threads,
+        .n_workers = ica_cgroup_n_decoders("", n_threads),
         .max_seconds = MAX_SECONDS,
     };
     bool closed;
@@ -40,7 +41,7 @@ enum ica_status ica_program_open_decoder(struct program *program,
 {
     const struct ica_decode_limits limits = {
         .max_pixels = settings->max_pixels,
-        .max_decode_bytes = ICA_DEFAULT_MAX_DECODE_BYTES,
+        .max_decode_bytes = ica_cgroup_decoder_bytes("", ICA_DEFAULT_MAX_DECODE_BYTES),
     };
     if (settings->sandbox != ICA_SANDBOX_OFF) {
         struct ica_error reason = {0};

@@ -133,6 +133,7 @@ class Kubernetes(ManifestTest):
         for component in ("server", "worker"):
             _, container, variables = self.pod(component)
             self.assert_options_exist(container["args"][0], variables)
+            self.assertIn("ICA_THREADS", variables)  # the pods have no CPU limit
             self.assertEqual(container["image"].rpartition(":")[2], version)
 
     def test_a_server_answers_the_probes(self):

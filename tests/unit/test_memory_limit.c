@@ -65,11 +65,35 @@ static void test_version_1(void **state)
     remove_root(root);
 }
 
+static void test_decoders_follow_the_memory_limit(void **state)
+{
+    (void)state;
+    static const struct {
+        const char *limit;
+        uint64_t mib;
+        size_t n_of_64;
+    } cases[] = {{"max\n", 1536, 64},
+                 {"8589934592\n", 1536, 32},
+                 {"2147483648\n", 1024, 8},
+                 {"100000000\n", 512, 1}};
+    char root[] = "/tmp/ica-groups-XXXXXX";
+    assert_non_null(mkdtemp(root));
+    put(root, "proc/self/cgroup", "0::/\n");
+    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+        put(root, "sys/fs/cgroup/memory.max", cases[i].limit);
+        assert_int_equal(ica_cgroup_decoder_bytes(root, UINT64_C(1536) << 20), cases[i].mib << 20);
+        assert_int_equal(ica_cgroup_n_decoders(root, 64), cases[i].n_of_64);
+        assert_int_equal(ica_cgroup_n_decoders(root, 1), 1);
+    }
+    remove_root(root);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(test_least_of_all_around_counts),
         cmocka_unit_test(test_version_1),
+        cmocka_unit_test(test_decoders_follow_the_memory_limit),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

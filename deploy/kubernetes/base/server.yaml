@@ -47,6 +47,8 @@ spec:
           env:
             - {name: ICA_NO_JOBS, value: "true"}
             - {name: ICA_REQUIRE_KEY, value: "true"}
+            # Without a CPU limit, it would start a thread for each of the node's processors.
+            - {name: ICA_THREADS, value: "2"}
             # After SIGTERM, keep serving until the Service has stopped sending requests here.
             - {name: ICA_STOP_DELAY, value: "10"}
             - {name: ICA_STOP_TIMEOUT, value: "25"}
