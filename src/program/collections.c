@@ -46,7 +46,8 @@ static enum ica_status open_in_folder(struct program *program, const struct ica_
     }
     if (!status && ica_store_folder_is_remote(folder)) {
         ica_log(ICA_LOG_WARNING, "collections",
-                "%s is on a network file system: using it from two machines can corrupt it", path);
+                "%s is on a network or FUSE file system: using it from two machines can corrupt it",
+                path);
     }
     if (!status) {
         status =

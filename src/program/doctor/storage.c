@@ -78,10 +78,11 @@ static void check_network(const char *path, struct ica_checkup *checkup)
     struct ica_store_folder folder;
     if (!ica_store_folder_open(&folder, path, ICA_STORE_INSPECT, NULL) &&
         ica_store_folder_is_remote(&folder)) {
-        ica_checkup_add(checkup, "collections", ICA_CHECK_NOTE,
-                        "%.250s is on a network file system, where using it from two machines can "
-                        "corrupt it: run one server, and use --server elsewhere.",
-                        path);
+        ica_checkup_add(
+            checkup, "collections", ICA_CHECK_NOTE,
+            "%.250s is on a network or FUSE file system, where using it from two machines can "
+            "corrupt it: run one server, and use --server elsewhere.",
+            path);
     }
     ica_store_folder_close(&folder);
 }

@@ -304,9 +304,9 @@ void ica_store_folder_close(struct ica_store_folder *folder)
 
 bool ica_store_folder_is_remote(const struct ica_store_folder *folder)
 {
-    /* statfs(2): NFS, SMB, CIFS, SMB2, 9P, Ceph, AFS, Coda */
-    static const uint32_t types[] = {0x6969,     0x517B,     0xFF534D42, 0xFE534D42,
-                                     0x01021997, 0x00C36400, 0x5346414F, 0x73757245};
+    /* statfs(2): NFS, SMB, CIFS, SMB2, 9P, Ceph, AFS, Coda, and FUSE, which sshfs and rclone use */
+    static const uint32_t types[] = {0x6969,     0x517B,     0xFF534D42, 0xFE534D42, 0x01021997,
+                                     0x00C36400, 0x5346414F, 0x73757245, 0x65735546};
     struct statfs disk;
     bool is_known = folder->fd >= 0 && fstatfs(folder->fd, &disk) == 0;
     for (size_t i = 0; is_known && i < ICA_ARRAY_LEN(types); i++) {

@@ -43,8 +43,8 @@ void ica_store_folder_close(struct ica_store_folder *folder);
 
 bool ica_store_folder_has(const struct ica_store_folder *folder, const char *name);
 
-/* Whether it is on NFS, SMB or the like, where SQLite's write-ahead log is only safe as long as one
- * machine uses it (sqlite.org/wal.html). */
+/* Whether it is on NFS, SMB, FUSE or the like, where SQLite's write-ahead log is only safe as long
+ * as one machine uses it (sqlite.org/wal.html). */
 bool ica_store_folder_is_remote(const struct ica_store_folder *folder);
 
 /* Make ICA_STORE_INCOMPLETE the database, durably and with a checksum. */
