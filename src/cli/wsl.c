@@ -9,7 +9,11 @@
 #include <string.h>
 #include <sys/utsname.h>
 
+#include "base/helper.h"
 #include "base/text.h"
+
+#define WSLINFO_TIMEOUT_S 2
+#define MAX_MODE_BYTES    64
 
 /* A drive's folder is named by its letter. The parent is /mnt unless wsl.conf names another. */
 static bool is_drive(const struct mntent *mount, char letter)
@@ -46,10 +50,21 @@ char *ica_wsl_path(const char *path, struct ica_scratch *memory)
     return translated;
 }
 
+/* A bridged network looks like the default one from inside. Older versions of WSL lack wslinfo. */
+static bool is_bridged(void)
+{
+    struct ica_buffer mode = {.max_bytes = MAX_MODE_BYTES};
+    bool says_so =
+        !ica_helper_run_shell("wslinfo --networking-mode", WSLINFO_TIMEOUT_S, &mode, NULL) &&
+        strcmp(ica_buffer_text(&mode), "bridged\n") == 0;
+    ica_buffer_clear(&mode);
+    return says_so;
+}
+
 bool ica_wsl_is_behind_nat(void)
 {
     /* Only mirrored networking, which shares the addresses of Windows, has this interface. */
     struct utsname system;
     return uname(&system) == 0 && strstr(system.release, "microsoft") &&
-           !if_nametoindex("loopback0");
+           !if_nametoindex("loopback0") && !is_bridged();
 }

@@ -10,6 +10,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/stat.h>
 #include <sys/syscall.h>
 #include <sys/utsname.h>
 #include <unistd.h>
@@ -18,6 +19,7 @@
 #include "base/memory.h"
 #include "cli/phone.h"
 #include "cli/settings.h"
+#include "cli/wsl.h"
 #include "exports/copy_file.h"
 
 #define URL "http://192.0.2.7:8082"
@@ -173,6 +175,7 @@ static void test_phones_get_only_an_address_that_they_can_reach(void **state)
 {
     (void)state;
     assert_false(unsetenv("NO_COLOR") || setenv("TERM", "xterm", 1));
+    assert_int_equal(setenv("PATH", "/nowhere", 1), 0); /* no wslinfo, even on WSL */
     assert_shows_code(printed_for_phones());
     kernel = "5.15.146.1-microsoft-standard-WSL2";
     assert_string_equal(
@@ -182,12 +185,36 @@ static void test_phones_get_only_an_address_that_they_can_reach(void **state)
     assert_shows_code(printed_for_phones());
 }
 
+static bool is_behind_nat_with_wslinfo(const char *script)
+{
+    assert_int_equal(ica_file_replace("wslinfo", script, strlen(script), NULL), ICA_OK);
+    assert_int_equal(chmod("wslinfo", S_IRWXU), 0);
+    return ica_wsl_is_behind_nat();
+}
+
+static void test_wslinfo_tells_a_bridged_network(void **state)
+{
+    (void)state;
+    char folder[] = "/tmp/ica-wsl-XXXXXX";
+    assert_non_null(mkdtemp(folder));
+    assert_false(chdir(folder) || setenv("PATH", folder, 1));
+    kernel = "5.15.146.1-microsoft-standard-WSL2";
+    is_mirrored = false;
+    assert_false(
+        is_behind_nat_with_wslinfo("#!/bin/sh\n[ $1 = --networking-mode ] && echo bridged"));
+    assert_true(is_behind_nat_with_wslinfo("#!/bin/sh\necho nat"));
+    assert_true(is_behind_nat_with_wslinfo("#!/bin/sh\nexit 0"));
+    assert_true(is_behind_nat_with_wslinfo("#!/bin/sh\nexit 1"));
+    assert_false(unlink("wslinfo") || chdir("/") || rmdir(folder));
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(test_windows_paths_are_translated),
         cmocka_unit_test(test_a_move_neither_copies_nor_replaces),
         cmocka_unit_test(test_phones_get_only_an_address_that_they_can_reach),
+        cmocka_unit_test(test_wslinfo_tells_a_bridged_network),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
