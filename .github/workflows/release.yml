@@ -1,9 +1,11 @@
 # Turns a tag of deploy/release.py into a draft release, whose files are those that the proof has tested.
+# Started by hand, it builds and tests the same files, and drafts nothing.
 name: Release
 
 on:
   push:
     tags: ["v*"]
+  workflow_dispatch:
 
 permissions:
   contents: read
@@ -24,7 +26,19 @@ jobs:
       - uses: actions/checkout@v5
         with:
           persist-credentials: false
-      - run: deploy/prove.py --out build/dist image packages wheel
+      # In cgroup v2, a group that has processes cannot hand its controllers to the groups that podman and systemd
+      # create. So the container's processes move into a group of their own first. Some end before they are moved.
+      - name: Build and prove
+        run: |
+          cgroup=/sys/fs/cgroup
+          if [ -f "$cgroup/cgroup.controllers" ]; then
+            mkdir -p "$cgroup/job"
+            processes=$(cat "$cgroup/cgroup.procs")
+            for process in $processes; do
+              echo "$process" >"$cgroup/job/cgroup.procs" || true
+            done
+          fi
+          deploy/prove.py --out build/dist image packages wheel
       - uses: actions/upload-artifact@v6
         with:
           name: ${{ matrix.runner }}
@@ -33,6 +47,7 @@ jobs:
           if-no-files-found: error
 
   draft:
+    if: github.event_name == 'push'
     needs: build
     runs-on: ubuntu-24.04
     permissions:

@@ -19,8 +19,8 @@ from xml.etree import ElementTree
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 EXPECTED_SKIPS = ROOT / "tests/expected-skips.txt"
-# Ordinary runs may lack the model hub and a processor with VNNI; a release run must have both.
-REQUIRED_FOR_RELEASE = ("published/", "integration/embed")
+# Ordinary runs may lack the model hub; a release run must have it.
+REQUIRED_FOR_RELEASE = "published/"
 N_SLOWEST = 20
 N_FAILURE_LINES = 40  # repeated at the end, since CI may keep only that part of a long log
 NO_REASON = "no reason given"

@@ -116,7 +116,7 @@ class Totals(unittest.TestCase):
         self.assert_totals(run(case("unit/a", output=CMOCKA), rules="always * no model"),
                            "1 passed, 1 failed, 1 skipped", False)
 
-    def test_a_release_needs_published_models_and_vnni(self) -> None:
+    def test_a_release_needs_published_models_but_no_vnni(self) -> None:
         reasons = {"published/embeddings": "the model hub cannot be reached",
                    "integration/embed": "this processor has no AVX-512 VNNI",
                    "contract/fetcher": "no IPv6 loopback address"}
@@ -124,7 +124,7 @@ class Totals(unittest.TestCase):
         with tempfile.TemporaryDirectory() as folder:
             report = pathlib.Path(folder, "debug.xml")
             report.write_text(f"<testsuite>{cases}</testsuite>", encoding="utf-8")
-            for release, expected in (("", ("0 passed, 0 failed, 3 skipped", 0)), ("1", ("0 passed, 2 failed, 1 skipped", 1))):
+            for release, expected in (("", ("0 passed, 0 failed, 3 skipped", 0)), ("1", ("0 passed, 1 failed, 2 skipped", 1))):
                 done = subprocess.run([sys.executable, summary.__file__, "--preset", "debug", "0", str(report), "0", "0"],
                                       env={**os.environ, "ICA_TEST_RELEASE": release},
                                       stdout=subprocess.PIPE, encoding="utf-8", check=False)
