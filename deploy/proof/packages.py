@@ -6,7 +6,7 @@ import re
 import shutil
 import tempfile
 
-from proof import roots
+from proof import glibc, roots
 from proof.report import ROOT, groups_of
 
 NAME = "image-cluster-ai"
@@ -103,6 +103,7 @@ def prove_deb(report, store, plain, deb):
 
 def prove_tar(report, store, tag, tar):
     report.say(f"{tar.name}: {tar.stat().st_size / 1e6:.1f} MB")
+    glibc.prove_glibc(report, tar)
 
     def unpack(root):
         (root.path / "samples").mkdir()

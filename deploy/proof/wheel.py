@@ -6,7 +6,7 @@ import pathlib
 import shutil
 import tempfile
 
-from proof import roots
+from proof import glibc, roots
 from proof.commands import CHECKOUT, DEBIAN, ENVIRONMENT, copy_checkout
 from proof.packages import only
 from proof.report import ROOT, Report, groups_of
@@ -78,7 +78,9 @@ def prove_wheel(report: Report, store: roots.Store, built: pathlib.Path) -> None
     with tempfile.TemporaryDirectory(dir=store.folder) as upper, tempfile.TemporaryDirectory(dir=store.folder) as out:
         os.chmod(upper, 0o755)
         prove_repository(report, store, pathlib.Path(out))
-        shutil.copy(only(pathlib.Path(out), "image_cluster_ai-*.whl"), built)
+        wheel = only(pathlib.Path(out), "image_cluster_ai-*.whl")
+        shutil.copy(wheel, built)
+        glibc.prove_glibc(report, wheel)
         sizes = {path.name: path.stat().st_size / 1e6 for path in pathlib.Path(out).iterdir()}
         report.check(f"the wheels have less than {MAX_MB} MB", sum(sizes.values()) < MAX_MB,
                      ", ".join(f"{name} {size:.0f} MB" for name, size in sizes.items()))

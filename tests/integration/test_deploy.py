@@ -11,6 +11,7 @@ import sys
 import tarfile
 import tempfile
 import unittest
+import unittest.mock
 
 import pinned_tools
 from server import PROGRAM, SANITIZED, SMALL_MODEL, Server
@@ -23,7 +24,7 @@ MAX_EXPOSURE = "20"  # tenths
 sys.dont_write_bytecode = True
 sys.path.insert(0, os.fspath(DEPLOY))
 import release  # noqa: E402
-from proof import artifacts, compose, dockerfile, image  # noqa: E402
+from proof import artifacts, compose, dockerfile, glibc, image  # noqa: E402
 
 
 def run(*command, **options):
@@ -177,6 +178,29 @@ class PackageTest(unittest.TestCase):
                          for path in pathlib.Path(folder).rglob("*") if path.is_file()}
         self.assertIn("usr/lib/systemd/system/image-cluster-ai.service", installed)
         self.assertIn("etc/image-cluster-ai/image-cluster-ai.conf", installed)
+
+
+class GlibcTest(unittest.TestCase):
+    def passes(self, library, statement, kind):
+        with tempfile.TemporaryDirectory() as folder:
+            root = pathlib.Path(folder)
+            files = {**dict.fromkeys(glibc.DOCUMENTS, b""), "README.md": statement, "package/lib/a.so": library,
+                     "package/notes": b"\0GLIBC_2.99\0"}
+            for name, content in files.items():
+                (root / name).parent.mkdir(parents=True, exist_ok=True)
+                (root / name).write_bytes(content)
+            package = pathlib.Path(shutil.make_archive(f"{root}/made", kind, root / "package"))
+            report = unittest.mock.Mock()
+            glibc.prove_glibc(report, package.rename(root / "made.whl") if kind == "zip" else package, root)
+            return report.check.call_args.args[1]
+
+    def test_a_package_may_not_need_more_than_is_stated(self):
+        library = b"\x7fELF\0GLIBC_2.4\0GLIBC_2.36\0GLIBC_2.2.5\0"
+        for kind in ("gztar", "zip"):
+            self.assertTrue(self.passes(library, b"glibc 2.36\nor newer", kind))
+            self.assertFalse(self.passes(library, b"glibc 2.36 or newer, glibc 2.34 or newer", kind))
+            self.assertFalse(self.passes(library, b"any Linux", kind))
+            self.assertFalse(self.passes(b"", b"glibc 2.36 or newer", kind))
 
 
 class OptionalLibrariesTest(unittest.TestCase):
