@@ -45,6 +45,7 @@ pageTest("the page asks for the key", () => server.url, REFUSED, async (page) =>
   assert.equal(client.answer.images.length, 4);
 
   await page.reload();
+  await client.waitForResults();
   await client.useSetting("account.signOut");
   await client.notices.getByText(t("account.needed")).waitFor();
   await client.openSettings();

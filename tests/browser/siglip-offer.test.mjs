@@ -80,6 +80,7 @@ pageTest("one button installs SigLIP, and the result is named again", () => serv
     await install.click();
     await offer.getByText(/^SigLIP: [1-9]/).waitFor();
     await page.reload(); // The download continues, and is shown again.
+    await client.waitForResults();
     await client.openSettings();
     await offer.getByRole("progressbar").waitFor();
     await assertFits(page, "the download");
