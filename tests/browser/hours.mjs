@@ -132,7 +132,8 @@ pageTest("a shop's hour", () => server.url, HOW, async (page) => {
   });
   await shop.step("shop: shoes found and downloaded", async () => {
     await page.getByLabel(t("find.words")).fill("shoes");
-    const count = numberIn(await page.locator(".found", { hasText: "400" }).textContent());
+    await page.locator(".likeness").waitFor({ state: "hidden" });
+    const count = numberIn(await page.locator("ic-search:not([aria-busy=true])").getByText(/^\d+ results/).textContent());
     await page.locator(".find-cell a").first().press("Control+a");
     await shop.act("edit.export");
     await shop.pickKind("zip");
@@ -160,13 +161,16 @@ pageTest("a data team's hour", () => server.url, HOW, async (page) => {
     await page.getByLabel(t("mine.from.folders")).check();
     await team.button("mine.start").click();
     await page.getByRole("link", { name: t("mine.review") }).click({ timeout: LONG_MS });
+    const id = /#\/c\/(\w+)/.exec(page.url())[1];
+    const { images } = await (await fetch(`${server.api}/v1/collections/${id}/images?limit=600`)).json();
     for (let i = 0; i < 30; i++) {
       const question = page.locator(".review-question:not(:has([inert]))");
       const image = await question.getAttribute("data-image");
-      await page.keyboard.press("2"); // the likeliest other group
+      const { name } = images.find((one) => String(one.id) === image);
+      await page.keyboard.type(`${basename(dirname(photos[parseInt(basename(name), 10)]))}\n`);
       await page.locator(`[data-image="${image}"]`).waitFor({ state: "detached" });
     }
-    await page.getByText(t("review.confirmed", { confirmed: 30, images: 600 })).waitFor();
+    await page.getByText(t("review.confirmed", { confirmed: 31, images: 600 })).waitFor(); // with the photo moved before
     await team.openTab("groups");
   });
   await team.comeBack();

@@ -1004,7 +1004,7 @@ export default {
     earlier: "My earlier groups {number}",
     why: "Your own groups learn from you: correct a few photos, and similar ones follow.",
     whyNames: "Name the groups that you want, and the photos are sorted into them.",
-    from: { title: "Start from", found: "Start from the groups by {name}", names: "Start from names that I type", folders: "Start from the photos’ folders" },
+    from: { title: "Start from", found: "Start from the groups by {name}", names: "Start from names that I type", folders: "Start from the photos’ folders or table" },
     names: "Names of the groups",
     example: "receipts, dogs, shoes",
     namesWhy: "Separate them with commas. What fits none goes to “Other photos”.",

@@ -1012,7 +1012,7 @@ export default {
     earlier: "Mis grupos anteriores {number}",
     why: "Tus propios grupos aprenden de ti: corrige unas fotos, y las parecidas las siguen.",
     whyNames: "Di qué grupos quieres, y las fotos se reparten entre ellos.",
-    from: { title: "Empezar por", found: "Empezar por los grupos por {name}", names: "Empezar por nombres que yo escriba", folders: "Empezar por las carpetas de las fotos" },
+    from: { title: "Empezar por", found: "Empezar por los grupos por {name}", names: "Empezar por nombres que yo escriba", folders: "Empezar por las carpetas de las fotos o de una tabla" },
     names: "Nombres de los grupos",
     example: "recibos, perros, zapatos",
     namesWhy: "Sepáralos con comas. Lo que no encaje va a «Otras fotos».",

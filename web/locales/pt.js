@@ -1012,7 +1012,7 @@ export default {
     earlier: "Meus grupos anteriores {number}",
     why: "Seus próprios grupos aprendem com você: corrija algumas fotos, e as parecidas acompanham.",
     whyNames: "Diga quais grupos você quer, e as fotos são distribuídas entre eles.",
-    from: { title: "Começar por", found: "Começar pelos grupos por {name}", names: "Começar por nomes que eu digito", folders: "Começar pelas pastas das fotos" },
+    from: { title: "Começar por", found: "Começar pelos grupos por {name}", names: "Começar por nomes que eu digito", folders: "Começar pelas pastas das fotos ou de uma tabela" },
     names: "Nomes dos grupos",
     example: "recibos, cachorros, sapatos",
     namesWhy: "Separe com vírgulas. O que não couber vai para “Outras fotos”.",
