@@ -215,7 +215,7 @@ chooseTest("groups are described as wanted, in the language of the page", async 
       (options) => options.map(({ value }) => value));
     assert.deepEqual(offered, ["concepts", "none"]); // what this server has
   });
-  await page.locator("ic-language select").selectOption("pt");
+  await page.locator("select.language").selectOption("pt");
   await page.locator("html[lang=pt]").waitFor();
   try {
     await setLanguage("pt"); // the button is known by its words

@@ -102,7 +102,7 @@ pageTest("the language is changed in the page, and remembered", () => server.url
   await setLanguage("en");
   const client = new Client(page);
   const changeTo = (code) => client.inSettings(async (settings) => {
-    await settings.locator("ic-language select").selectOption(code);
+    await settings.locator("select.language").selectOption(code);
     await setLanguage(code);
   });
   await client.choose(samples(1));

@@ -11,9 +11,8 @@ import { fileURLToPath } from "node:url";
 import { Collection } from "../../web/js/collection/collection.js";
 import { toCsv } from "../../web/js/export/csv.js";
 import { writeParts } from "../../web/js/export/download.js";
-import { exportCsv, exportJson, exportZip, exportZipParts }
+import { exportCsv, exportJson, exportZip, exportZipParts, toJson }
   from "../../web/js/export/export.js";
-import { toJson } from "../../web/js/export/json.js";
 import { makeAnswer, makeImages } from "./support/answers.mjs";
 import { has, inFolder, output } from "./support/tools.mjs";
 

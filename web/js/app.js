@@ -15,7 +15,6 @@ import { say } from "./ui/live.js";
 import { keptPlace } from "./ui/route.js";
 import { openSettings, setting, settingsSection } from "./ui/settings.js";
 import "./ui/image-chooser.js";
-import "./ui/language-menu.js";
 import "./ui/notice-list.js";
 import "./ui/work-progress.js";
 

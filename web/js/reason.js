@@ -1,4 +1,3 @@
-// SPDX-License-Identifier: Apache-2.0
 // Explains the grouping, in the server's words while they apply to the groups shown.
 
 import { language, plural, t } from "./i18n.js";

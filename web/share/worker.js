@@ -1,4 +1,3 @@
-// SPDX-License-Identifier: Apache-2.0
 // The share target: photos that another app posts wait in a cache for js/images/shared.js. The worker's
 // scope is this folder, so it sees no other request.
 

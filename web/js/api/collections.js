@@ -1,4 +1,3 @@
-// SPDX-License-Identifier: Apache-2.0
 // The API of saved collections: /v1/collections and /v1/jobs.
 
 import { language } from "../i18n.js";

@@ -1,4 +1,3 @@
-// SPDX-License-Identifier: Apache-2.0
 // Describes existing groups: POST /v1/cluster with `group_sizes`.
 
 import { ApiError, cluster } from "./client.js";

@@ -1,4 +1,3 @@
-// SPDX-License-Identifier: Apache-2.0
 // The API of installed and downloadable models.
 
 import { ApiError } from "./client.js";

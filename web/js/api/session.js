@@ -1,4 +1,3 @@
-// SPDX-License-Identifier: Apache-2.0
 // The API of log-in: /v1/session. The server sets a cookie that scripts cannot read.
 
 import { ask } from "./collections.js";

@@ -1,4 +1,3 @@
-// SPDX-License-Identifier: Apache-2.0
 // Replays moves and merges on another cut of the hierarchy. The server has a similar rule for
 // saved collections (src/domain/collection/decided_groups.h).
 

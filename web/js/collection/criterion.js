@@ -1,4 +1,3 @@
-// SPDX-License-Identifier: Apache-2.0
 // What photos are grouped by: their subject, their event, an aspect such as colour, or the user's own
 // categories or classes. It is part of a grouping's settings. Pure.
 

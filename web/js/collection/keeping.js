@@ -1,4 +1,3 @@
-// SPDX-License-Identifier: Apache-2.0
 // Saves a one-off result as a collection: the server stores the groups as they were found, and the
 // user's edits become decisions.
 

@@ -1,4 +1,3 @@
-// SPDX-License-Identifier: Apache-2.0
 // A saved collection, with the interface of a one-off result (Collection). Each edit is sent to the
 // server as a decision.
 

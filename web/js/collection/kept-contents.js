@@ -1,4 +1,3 @@
-// SPDX-License-Identifier: Apache-2.0
 // The read side of a saved collection: queries on its last loaded state, image details that are
 // loaded on demand, and exports. KeptCollection adds everything that changes it.
 

@@ -1,4 +1,3 @@
-// SPDX-License-Identifier: Apache-2.0
 // The images of a saved collection, with the interface of images/image-store.js.
 
 import { ask, pathOf, withQuery } from "../api/collections.js";

@@ -1,4 +1,3 @@
-// SPDX-License-Identifier: Apache-2.0
 // Reads a consistent state of a collection from the server.
 
 import * as api from "../api/collections.js";

@@ -1,4 +1,3 @@
-// SPDX-License-Identifier: Apache-2.0
 // Converts the server's groups and decisions for the page. Pure.
 
 import { makeGroup } from "./group.js";

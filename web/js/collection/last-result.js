@@ -1,4 +1,3 @@
-// SPDX-License-Identifier: Apache-2.0
 // The last one-off result, kept in this browser (IndexedDB) so that a reload or a crash loses nothing:
 // the server's answer, the journal of edits and, where there is room, the photos.
 

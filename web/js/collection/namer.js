@@ -1,4 +1,3 @@
-// SPDX-License-Identifier: Apache-2.0
 // Requests names for edited groups of a one-off result. The server stores nothing of a result, so a
 // few images of each group are sent again.
 

@@ -1,4 +1,3 @@
-// SPDX-License-Identifier: Apache-2.0
 // Sort orders for groups, and for an event's photos.
 
 import { language } from "../i18n.js";

@@ -1,4 +1,3 @@
-// SPDX-License-Identifier: Apache-2.0
 // The doubtful photos of the grouping that is shown: its likely errors and, if it learns, the server's questions.
 // It keeps questions in hand, so that the user never waits for the server.
 

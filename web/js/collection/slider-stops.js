@@ -1,4 +1,3 @@
-// SPDX-License-Identifier: Apache-2.0
 // The stops of a collection's slider, each of which is a `granularity` of its grouping. Pure.
 
 import { isByCategory } from "./criterion.js";

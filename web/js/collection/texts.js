@@ -1,4 +1,3 @@
-// SPDX-License-Identifier: Apache-2.0
 // Descriptions that arrive after their groups, keyed by member images. They overlay any state, so
 // they are not edits and undo restores the earlier ones.
 

@@ -1,4 +1,3 @@
-// SPDX-License-Identifier: Apache-2.0
 // Themes: the level above the groups. A theme is known by its name alone.
 
 import { cleanName } from "./group.js";

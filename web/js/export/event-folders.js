@@ -1,4 +1,3 @@
-// SPDX-License-Identifier: Apache-2.0
 // Folder names of events, which sort by date: "2025-07-12 Lisbon". The same rules as the command
 // line's (src/exports/folder_plan.h).
 

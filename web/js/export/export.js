@@ -10,7 +10,6 @@ import { canSaveAs, download, saveAs, writeParts } from "./download.js";
 import { baseName, fileName, FileNames, titleAsName } from "./folder-names.js";
 import { CSV_NAME, folderNames } from "./folders.js";
 import { galleryFiles } from "./gallery.js";
-import { toJson } from "./json.js";
 import { zipParts } from "./zip.js";
 
 // A large Blob is made of pieces, one at a time, so that no step takes long.
@@ -70,6 +69,14 @@ export function exportCsv(collection, _images, { only } = {}) {
   const whole = collection.toDocument();
   const names = new Set(only?.map((id) => collection.image(id)?.id));
   return tableOf(only ? { ...whole, images: whole.images.filter(({ id }) => names.has(id)), errors: [] } : whole);
+}
+
+/** A result document as indented JSON, with each list of numbers in one line. @param {object} document */
+export function toJson(document) {
+  // Line ends are escaped within texts, so this meets lists of numbers only.
+  const numbers = /\[\n\s+(-?[\d.e+-]+(?:,\n\s+-?[\d.e+-]+)*)\n\s+\]/g;
+  const compact = (whole, list) => `[${list.replace(/\s+/g, " ")}]`;
+  return `${JSON.stringify(document, null, 2).replace(numbers, compact)}\n`;
 }
 
 /** @returns {Blob} */

@@ -1,4 +1,3 @@
-// SPDX-License-Identifier: Apache-2.0
 // The folders of an archive: named as the page names the groups, or numbered as the command line does it.
 
 import { t } from "../i18n.js";

@@ -1,4 +1,3 @@
-// SPDX-License-Identifier: Apache-2.0
 // The pictures and clips of a gallery. Each is re-encoded, so none has metadata.
 // src/application/runs/gallery_pictures.c sizes pictures by the same rule.
 

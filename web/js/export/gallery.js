@@ -1,4 +1,3 @@
-// SPDX-License-Identifier: Apache-2.0
 // A gallery to send: photos in rows with a viewer, as one HTML file or as the files of a folder.
 // src/adapters/reports/gallery/photo_page.c writes the same page from the same files of web/gallery/.
 

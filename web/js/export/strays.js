@@ -1,4 +1,3 @@
-// SPDX-License-Identifier: Apache-2.0
 // Finds the screenshots and documents that have strayed among photos, as src/domain/events/strays.c does.
 
 /** @typedef {{path: string, tags: string[]}} Listed */

@@ -1,4 +1,3 @@
-// SPDX-License-Identifier: Apache-2.0
 // Preserves a large photo's metadata when a smaller copy is uploaded.
 
 const HEAD_BYTES = 1 << 19; // EXIF and XMP come early and have at most 64 KB.

@@ -1,4 +1,3 @@
-// SPDX-License-Identifier: Apache-2.0
 // Photos that other apps share with the page once it is installed; see share/worker.js.
 
 import { filesOfInput } from "./files.js";

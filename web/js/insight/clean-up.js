@@ -1,4 +1,3 @@
-// SPDX-License-Identifier: Apache-2.0
 // Turns the user's answer to one of the server's clean-up questions into a decision. No DOM.
 
 /**

@@ -1,4 +1,3 @@
-// SPDX-License-Identifier: Apache-2.0
 // Near-duplicates: how the copies of a set differ. No DOM.
 
 /** @typedef {import("../api/collections.js").Image} Image */

@@ -1,4 +1,3 @@
-// SPDX-License-Identifier: Apache-2.0
 // Dates of photos, of which only the year or the month may be known. No DOM.
 
 /**

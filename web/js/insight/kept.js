@@ -1,4 +1,3 @@
-// SPDX-License-Identifier: Apache-2.0
 // View preferences per collection, stored in the browser.
 
 /** The last open collection, stored under the empty id. */

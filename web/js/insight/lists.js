@@ -1,4 +1,3 @@
-// SPDX-License-Identifier: Apache-2.0
 // Exported lists: paths as plain text, rows as CSV (RFC 4180).
 
 import { field } from "../export/csv.js";

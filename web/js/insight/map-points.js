@@ -1,4 +1,3 @@
-// SPDX-License-Identifier: Apache-2.0
 // A map's images as points, scaling to 100,000. No DOM.
 
 /**

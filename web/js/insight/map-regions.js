@@ -1,4 +1,3 @@
-// SPDX-License-Identifier: Apache-2.0
 // Divides the map into regions: each grid cell belongs to the group that is densest there. No DOM.
 
 import { Slices } from "./slices.js";

@@ -1,4 +1,3 @@
-// SPDX-License-Identifier: Apache-2.0
 // Moves overlapping images of a small map apart until each is visible. No DOM.
 
 import { Slices } from "./slices.js";

@@ -1,4 +1,3 @@
-// SPDX-License-Identifier: Apache-2.0
 // Places and coordinates, as text and as filters.
 
 import { formatNumber, t } from "../i18n.js";

@@ -1,4 +1,3 @@
-// SPDX-License-Identifier: Apache-2.0
 // Quality flags of images. No DOM.
 
 import { formatNumber, t } from "../i18n.js";

@@ -1,4 +1,3 @@
-// SPDX-License-Identifier: Apache-2.0
 // When to repeat a text search whose best candidates the server is still embedding.
 
 const FIRST_MS = 700;

@@ -1,4 +1,3 @@
-// SPDX-License-Identifier: Apache-2.0
 // Time slicing, which keeps the page responsive.
 
 const SLICE_MS = 12;

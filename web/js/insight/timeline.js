@@ -1,4 +1,3 @@
-// SPDX-License-Identifier: Apache-2.0
 // A collection's timeline as one list of images, divided into days and months. No DOM.
 
 import { lastPassing } from "../ui/grid-layout.js";

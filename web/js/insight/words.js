@@ -1,4 +1,3 @@
-// SPDX-License-Identifier: Apache-2.0
 // The fallback for text search without a text model: matches tags, colours and group names.
 
 /**

@@ -1,4 +1,3 @@
-// SPDX-License-Identifier: Apache-2.0
 // The actions that apply to a target, as a row of buttons and a menu for those that do not fit.
 
 import { t } from "../i18n.js";

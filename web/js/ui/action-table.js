@@ -1,4 +1,3 @@
-// SPDX-License-Identifier: Apache-2.0
 // Everything that can be done with photos and groups. The selection bar, the viewer, the heads of the views,
 // their menus and the keys all come from this table.
 

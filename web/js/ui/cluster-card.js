@@ -31,7 +31,7 @@ export function rowSize({ ids }, collection, { width: room, gap: between }) {
   return { width, height: ROW_NAME_PX + lines.height - gap };
 }
 
-/** What of a group is to be seen on its card; a card is made anew when it changes. A row follows its photos. */
+/** A card is rendered again when this changes. A row updates its photos by itself. */
 export const cardVersion = ({ title, representatives }, { inRows }) => JSON.stringify([title, inRows || representatives]);
 
 /** Let the reader write another name on a card. */

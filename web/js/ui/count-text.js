@@ -1,4 +1,3 @@
-// SPDX-License-Identifier: Apache-2.0
 // How many photos and videos there are, in words.
 
 import { plural } from "../i18n.js";

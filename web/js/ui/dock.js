@@ -1,4 +1,3 @@
-// SPDX-License-Identifier: Apache-2.0
 // What every view of photos has: the bars at the bottom of the window, and the keys of the actions.
 
 import { download } from "../export/download.js";

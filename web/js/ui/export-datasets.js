@@ -1,4 +1,3 @@
-// SPDX-License-Identifier: Apache-2.0
 // The part of the export dialog for training sets: their options, and the photos that are in several splits.
 
 import * as api from "../api/collections.js";

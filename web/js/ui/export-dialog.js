@@ -1,4 +1,3 @@
-// SPDX-License-Identifier: Apache-2.0
 // The one export dialog: it shows the folders or the photos that a file will have, and makes it.
 
 import { criterionName } from "../collection/criterion.js";

@@ -1,4 +1,3 @@
-// SPDX-License-Identifier: Apache-2.0
 // The bar that says how far an export is, with a button to stop it.
 
 import { exportAs } from "../export/export.js";

@@ -1,4 +1,3 @@
-// SPDX-License-Identifier: Apache-2.0
 // Crops a cover so that it cuts no face.
 
 const HAIR = 0.2; // room around a face, in sides of its box

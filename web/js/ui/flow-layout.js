@@ -1,4 +1,3 @@
-// SPDX-License-Identifier: Apache-2.0
 // Where the cells of a virtual grid lie if they differ in size. No DOM; all lengths are in px.
 
 import { lastPassing } from "./grid-layout.js";

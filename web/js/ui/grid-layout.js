@@ -1,4 +1,3 @@
-// SPDX-License-Identifier: Apache-2.0
 // Where the cells and headings of a virtual grid lie. No DOM; all lengths are in px.
 
 /**

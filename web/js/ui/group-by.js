@@ -1,4 +1,3 @@
-// SPDX-License-Identifier: Apache-2.0
 // The switch above the groups: Subject, Trips, People, Mine and More. A one-off result has it as one menu.
 
 import { aspects, criterionName, criterionOf, isOwn } from "../collection/criterion.js";

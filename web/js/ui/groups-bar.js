@@ -1,4 +1,3 @@
-// SPDX-License-Identifier: Apache-2.0
 // The bar above the groups in every layout: what they are grouped by, how finely, undo and export.
 
 import { ORDERS } from "../collection/order.js";

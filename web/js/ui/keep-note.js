@@ -1,4 +1,3 @@
-// SPDX-License-Identifier: Apache-2.0
 // The note below a one-off result: where it is stored, and buttons to delete it or review duplicates.
 
 import { plural, t } from "../i18n.js";

@@ -1,4 +1,3 @@
-// SPDX-License-Identifier: Apache-2.0
 // Synchronised zoom and pan for several images.
 
 import { wheelFactor } from "./zoom.js";

@@ -1,4 +1,3 @@
-// SPDX-License-Identifier: Apache-2.0
 // Buttons that open a menu or a panel.
 
 import { button, element } from "./element.js";

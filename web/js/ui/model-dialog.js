@@ -1,4 +1,3 @@
-// SPDX-License-Identifier: Apache-2.0
 // The dialog that switches the server's model and shows the progress.
 
 import { cancelDownload, models, waitForModel, useModel } from "../api/models.js";

@@ -1,4 +1,3 @@
-// SPDX-License-Identifier: Apache-2.0
 // "My groups": the dialog that starts them, and the line above the wall that offers or explains them.
 
 import { criterionName, isOwn } from "../collection/criterion.js";

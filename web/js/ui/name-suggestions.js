@@ -1,4 +1,3 @@
-// SPDX-License-Identifier: Apache-2.0
 // Turns a text field into a combobox. Unlike a <datalist>, it is open at once and is not filtered by the text.
 
 import { t } from "../i18n.js";

@@ -1,4 +1,3 @@
-// SPDX-License-Identifier: Apache-2.0
 // The photo viewer for views whose address does not name an image.
 
 import { LightBox } from "./light-box.js";

@@ -1,4 +1,3 @@
-// SPDX-License-Identifier: Apache-2.0
 // The names of a one-off result after it is shown: the better ones that follow its preview, and new
 // ones for edited groups.
 

@@ -24,7 +24,7 @@ export function hiddenSwitch(collection) {
   }, { "aria-pressed": collection.showsHidden });
 }
 
-/** Sends `restart` when the reader wants to begin anew, and `settings` for the Settings of a result. */
+/** Sends `restart` when the user starts over, and `settings` for the Settings of a result. */
 export class Results extends HTMLElement {
   #actions = null;
   #how = {};

@@ -1,6 +1,6 @@
-// SPDX-License-Identifier: Apache-2.0
 // The dialog Settings. What every screen has in it is in index.html; a collection or a result adds its own parts.
 
+import { LANGUAGES, language, setLanguage, t } from "../i18n.js";
 import { button, element } from "./element.js";
 
 const dialog = /** @type {HTMLDialogElement} */ (document.querySelector("dialog.settings"));
@@ -26,3 +26,10 @@ export function openSettings(parts = () => []) {
 
 document.addEventListener("languagechange", () => dialog.open && draw());
 dialog.addEventListener("click", ({ target }) => (target === dialog || /** @type {Element} */ (target).closest("[data-closes]")) && dialog.close());
+
+const languages = /** @type {HTMLSelectElement} */ (dialog.querySelector(".language"));
+const drawLanguage = () => Object.assign(languages, { value: language, ariaLabel: t("app.language") });
+languages.append(...Object.entries(LANGUAGES).map(([value, name]) => element("option", { value, lang: value }, name)));
+languages.onchange = () => setLanguage(languages.value, { store: true });
+document.addEventListener("languagechange", drawLanguage);
+drawLanguage();

@@ -1,4 +1,3 @@
-// SPDX-License-Identifier: Apache-2.0
 // Replaces a cover's thumbnail with a larger one where the screen would stretch it.
 
 const SIDES = [480, 640, 960, 1280, 2048]; // Few sizes, so that the browser's cache has them.

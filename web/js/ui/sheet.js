@@ -1,4 +1,3 @@
-// SPDX-License-Identifier: Apache-2.0
 // A dialog with a title and a close button, removed when closed.
 
 import { t } from "../i18n.js";

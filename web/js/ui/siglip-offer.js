@@ -1,4 +1,3 @@
-// SPDX-License-Identifier: Apache-2.0
 // The button that installs SigLIP, and the progress of the download.
 
 import { installModel, cancelDownload, waitForModel, models } from "../api/models.js";

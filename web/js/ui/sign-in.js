@@ -1,4 +1,3 @@
-// SPDX-License-Identifier: Apache-2.0
 // The dialog that asks for an API key.
 
 import { ApiError } from "../api/client.js";

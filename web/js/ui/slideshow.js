@@ -1,4 +1,3 @@
-// SPDX-License-Identifier: Apache-2.0
 // The viewer's slideshow: each photo for a few seconds, each video to its end.
 
 import { t } from "../i18n.js";

@@ -1,4 +1,3 @@
-// SPDX-License-Identifier: Apache-2.0
 // Progress texts for a collection's jobs.
 
 import { formatSize, plural, t } from "../i18n.js";

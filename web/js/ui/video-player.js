@@ -1,4 +1,3 @@
-// SPDX-License-Identifier: Apache-2.0
 // A video of a collection with the browser's own controls. The browser fetches it in ranges.
 
 import { element } from "./element.js";

@@ -1,4 +1,3 @@
-// SPDX-License-Identifier: Apache-2.0
 // "Add to album": asks for an album, old or new, and adds the photos.
 
 import { plural, t } from "../../i18n.js";

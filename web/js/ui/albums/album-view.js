@@ -1,4 +1,3 @@
-// SPDX-License-Identifier: Apache-2.0
 // <ic-album>: the photos of an album, with suggestions for it; or the favourites or the videos.
 
 import { t } from "../../i18n.js";

@@ -1,4 +1,3 @@
-// SPDX-License-Identifier: Apache-2.0
 // <ic-albums>: the covers of all albums.
 
 import { dateLocale, plural, t } from "../../i18n.js";

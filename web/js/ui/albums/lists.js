@@ -1,4 +1,3 @@
-// SPDX-License-Identifier: Apache-2.0
 // The lists that fill themselves, and are shown like albums. The tab Photos leads to them.
 
 /** By the last part of their address. @type {Record<string, {words: string, empty: string, sign: "heart"|"play", filter: object}>} */

@@ -1,4 +1,3 @@
-// SPDX-License-Identifier: Apache-2.0
 // The dialog that accepts the clean-up's suggestions in one step.
 
 import { formatSize, plural, t } from "../../i18n.js";

@@ -1,4 +1,3 @@
-// SPDX-License-Identifier: Apache-2.0
 // <ic-clean-up>: duplicates, bursts and bad shots, decided one after the other by key or by click.
 
 import { asideOf, lastDone } from "../../collection/kept-state.js";

@@ -1,4 +1,3 @@
-// SPDX-License-Identifier: Apache-2.0
 // The dialog that frees the space of set-aside photos: it moves them away and back, or exports a list.
 
 import { session } from "../../api/client.js";

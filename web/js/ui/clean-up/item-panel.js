@@ -1,4 +1,3 @@
-// SPDX-License-Identifier: Apache-2.0
 // One clean-up item: its shots side by side with a linked zoom, the ways to decide, and its neighbours.
 
 import { t } from "../../i18n.js";

@@ -1,4 +1,3 @@
-// SPDX-License-Identifier: Apache-2.0
 // The shots of one clean-up item side by side, with their differences.
 
 import { formatLength, formatSize, language, plural, t } from "../../i18n.js";

@@ -1,4 +1,3 @@
-// SPDX-License-Identifier: Apache-2.0
 // Dialogs for a collection's folder, options, text reading, sharing and deletion.
 
 import { info } from "../../api/client.js";

@@ -1,4 +1,3 @@
-// SPDX-License-Identifier: Apache-2.0
 // <ic-collections>: the saved collections, each with covers of its groups.
 
 import * as api from "../../api/collections.js";

@@ -1,4 +1,3 @@
-// SPDX-License-Identifier: Apache-2.0
 // <ic-collection>: the page of a saved collection, #/c/ID.
 
 import * as api from "../../api/collections.js";

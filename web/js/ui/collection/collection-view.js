@@ -1,4 +1,3 @@
-// SPDX-License-Identifier: Apache-2.0
 // The base class of a collection's views: loading, decisions and messages.
 
 import * as api from "../../api/collections.js";

@@ -1,4 +1,3 @@
-// SPDX-License-Identifier: Apache-2.0
 // The dialog that corrects when or where photos were taken.
 
 import { plural, t } from "../../i18n.js";

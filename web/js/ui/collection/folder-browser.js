@@ -1,4 +1,3 @@
-// SPDX-License-Identifier: Apache-2.0
 // The dialog that picks a folder on the server.
 
 import { folders } from "../../api/collections.js";

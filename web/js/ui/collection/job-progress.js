@@ -1,4 +1,3 @@
-// SPDX-License-Identifier: Apache-2.0
 // The progress of a collection's job as three steps that only go forward. No DOM.
 //
 // The server's stages repeat, and each counts its own units from zero. How long a later step takes depends

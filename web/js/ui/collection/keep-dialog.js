@@ -1,4 +1,3 @@
-// SPDX-License-Identifier: Apache-2.0
 // The dialog that saves a result as a collection.
 
 import { MAX_NAME_LENGTH } from "../../api/collections.js";

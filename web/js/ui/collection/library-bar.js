@@ -1,4 +1,3 @@
-// SPDX-License-Identifier: Apache-2.0
 // The bar at the top of the page. A collection's has its tabs and the search, a result's the two ways to go on.
 
 import { t } from "../../i18n.js";

@@ -1,4 +1,3 @@
-// SPDX-License-Identifier: Apache-2.0
 // The queues of the tab Review, with their counts. Two views serve them: one the doubtful photos, one the others.
 
 import * as api from "../../api/collections.js";

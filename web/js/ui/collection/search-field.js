@@ -1,4 +1,3 @@
-// SPDX-License-Identifier: Apache-2.0
 // The search field of the bar, with its list of suggestions.
 
 import * as api from "../../api/collections.js";

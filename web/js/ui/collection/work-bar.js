@@ -1,4 +1,3 @@
-// SPDX-License-Identifier: Apache-2.0
 // A labelled progress bar.
 
 import { element } from "../element.js";

@@ -1,4 +1,3 @@
-// SPDX-License-Identifier: Apache-2.0
 // <ic-comparison>: two groupings of a collection side by side: which group became which, and what moved.
 
 import { criterionName, isByCategory } from "../../collection/criterion.js";

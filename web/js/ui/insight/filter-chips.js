@@ -1,4 +1,3 @@
-// SPDX-License-Identifier: Apache-2.0
 // The dates and places that a search understood, as chips that can be removed.
 
 import { t } from "../../i18n.js";

@@ -1,4 +1,3 @@
-// SPDX-License-Identifier: Apache-2.0
 // Mouse, touch and wheel gestures on the map. Points are in px, relative to the stage.
 
 import { wheelFactor } from "../zoom.js";

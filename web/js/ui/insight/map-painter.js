@@ -1,4 +1,3 @@
-// SPDX-License-Identifier: Apache-2.0
 // Paints the map: regions, points, thumbnails, names. Points are written as pixels, so 100,000 take
 // a few milliseconds.
 

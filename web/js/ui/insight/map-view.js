@@ -1,4 +1,3 @@
-// SPDX-License-Identifier: Apache-2.0
 // <ic-map>: a map of a collection, on which similar images lie together.
 
 import { plural, t } from "../../i18n.js";

@@ -1,4 +1,3 @@
-// SPDX-License-Identifier: Apache-2.0
 // <ic-review>: asks about the doubtful photos of the grouping that is shown. The user's own groups learn from each
 // answer, and can also be checked group by group.
 

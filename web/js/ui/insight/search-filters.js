@@ -1,4 +1,3 @@
-// SPDX-License-Identifier: Apache-2.0
 // The search filters and their facets.
 
 import { formatSize, plural, t } from "../../i18n.js";

@@ -1,4 +1,3 @@
-// SPDX-License-Identifier: Apache-2.0
 // <ic-search>: searches a collection by text, similarity and metadata.
 
 import { models } from "../../api/models.js";

@@ -1,4 +1,3 @@
-// SPDX-License-Identifier: Apache-2.0
 // Portraits, and the dialogs of the People view.
 
 import { ask, pathOf } from "../../api/collections.js";

@@ -1,4 +1,3 @@
-// SPDX-License-Identifier: Apache-2.0
 // <ic-people>: the switch for faces, the list of people, and one person's photos.
 
 import { ask, pathOf } from "../../api/collections.js";

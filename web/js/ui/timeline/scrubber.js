@@ -1,4 +1,3 @@
-// SPDX-License-Identifier: Apache-2.0
 // The timeline's scrubber: a vertical slider with the years on it, for mouse, touch and keyboard.
 
 import { t } from "../../i18n.js";

@@ -1,4 +1,3 @@
-// SPDX-License-Identifier: Apache-2.0
 // <ic-timeline>: all photos of a collection by capture date, newest first.
 
 import * as api from "../../api/collections.js";
