@@ -1,3 +1,4 @@
+// SPDX-License-Identifier: Apache-2.0
 // The viewer of every exported gallery. page.html allows this script by its hash, which must follow each change.
 
 (() => {
