@@ -4,6 +4,7 @@
 
 #include <dirent.h>
 #include <fcntl.h>
+#include <openvino/c/openvino.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -108,6 +109,17 @@ static void add_text(struct ica_sha256 *hash, const char *text)
     ica_sha256_add(hash, text, strlen(text) + 1);
 }
 
+/* Each version of OpenVINO gets its own folders. In a sealed folder of another version, it would
+ * write its graph without holding the exclusive lock. */
+static void add_engine_version(struct ica_sha256 *hash)
+{
+    ov_version_t version = {0};
+    if (ov_get_openvino_version(&version) == OK) {
+        add_text(hash, version.buildNumber);
+        ov_version_free(&version);
+    }
+}
+
 static void make_key(const struct ica_network_config *config, char key[ICA_SHA256_TEXT_SIZE])
 {
     char how[80];
@@ -116,6 +128,7 @@ static void make_key(const struct ica_network_config *config, char key[ICA_SHA25
     /* The number of streams is applied when a graph is loaded, so all counts share one copy. */
     (void)snprintf(how, sizeof how, "%d %zu %d", (int)config->precision,
                    config->n_threads / config->n_streams, (int)config->is_growing);
+    add_engine_version(&hash);
     add_text(&hash, config->graph_path);
     add_text(&hash, config->device);
     add_text(&hash, how);
