@@ -17,6 +17,14 @@ from server import ANSWER_TIMEOUT_S, PROGRAM, SMALL_MODEL, main
 DATA = pathlib.Path(__file__).resolve().parents[1] / "data"
 OK, UNFIT = 0, 1
 MODEL = SMALL_MODEL[:4]  # it describes nothing
+GIB = 1 << 30
+# Imitates a memory limit of $1 bytes for both versions of cgroups, in a mount namespace of its own.
+LIMITED = """
+mount -t tmpfs none /sys/fs/cgroup && mkdir /sys/fs/cgroup/memory || exit 77
+echo "$1" | tee /sys/fs/cgroup/memory.max >/sys/fs/cgroup/memory/memory.limit_in_bytes
+shift
+exec "$@"
+"""
 
 
 @contextlib.contextmanager
@@ -42,12 +50,13 @@ class DoctorTest(unittest.TestCase):
         self.addCleanup(folder.cleanup)
         self.home = pathlib.Path(folder.name)
 
-    def examine(self, *flags):
+    def examine(self, *flags, launcher=()):
         """(exit code, texts by state and part, what went to standard error)."""
         kept = {k: v for k, v in os.environ.items() if not k.startswith("ICA_")}
         done = subprocess.run(
-            [PROGRAM, "doctor", "--json", "--web-port", "0", *map(str, flags)], capture_output=True, check=False,
-            timeout=ANSWER_TIMEOUT_S, env={**kept, "XDG_DATA_HOME": f"{self.home}", "XDG_CACHE_HOME": f"{self.home}"})
+            [*launcher, PROGRAM, "doctor", "--json", "--web-port", "0", *map(str, flags)],
+            capture_output=True, check=False, timeout=ANSWER_TIMEOUT_S,
+            env={**kept, "XDG_DATA_HOME": f"{self.home}", "XDG_CACHE_HOME": f"{self.home}"})
         document = json.loads(done.stdout)
         found = {}
         for check in document["checks"]:
@@ -71,6 +80,19 @@ class DoctorTest(unittest.TestCase):
         self.assertIn("JPEG, PNG", found["ok", "formats"][0])
         self.assertIn(f"{index} is intact", found["ok", "index"])
         self.assertIn(f"{port} is used by a healthy server", found["ok", "port"])
+
+    def test_the_largest_images_need_a_memory_limit_of_3_gib(self):
+        def limited(size):
+            return ("unshare", "--mount", "--map-root-user", "sh", "-c", LIMITED, "sh", str(size))
+
+        probe = subprocess.run([*limited(GIB), "true"], capture_output=True, text=True, check=False)
+        if probe.returncode:
+            self.skipTest(f"no file system can be mounted here: {probe.stderr.strip()}")
+        code, found, _ = self.examine(*MODEL, "--port", 0, launcher=limited(2 * GIB))
+        self.assertEqual(code, OK, found)
+        self.assertRegex(found["note", "memory"][0], r"^2\.0 GiB .* one image may take 1\.0 GiB.* a limit of 3\.0 GiB")
+        _, found, _ = self.examine(*MODEL, "--port", 0, launcher=limited(3 * GIB))
+        self.assertIn(("ok", "memory"), found)
 
     def test_each_problem_is_named(self):
         index = self.make_index()

@@ -7,6 +7,7 @@
 #include "base/network_address.h"
 #include "base/process_memory.h"
 #include "cli/health.h"
+#include "domain/image/image.h"
 #include "http/server/listener.h"
 #include "program/database.h"
 #include "program/doctor/checks.h"
@@ -16,7 +17,8 @@
 
 #define GIB (1024.0 * 1024 * 1024)
 
-#define ENOUGH_GIB 2.0 /* 1.5 for a decoder at its limit, plus the images of requests */
+#define ENOUGH_GIB       2.0 /* 1.5 for a decoder at its limit, plus the images of requests */
+#define ENOUGH_LIMIT_GIB 3.0 /* under a memory limit, a decoder gets only half of it */
 
 static void check_processors(struct ica_checkup *checkup)
 {
@@ -39,7 +41,14 @@ static void check_memory(struct ica_checkup *checkup)
     bool is_limited = allowed < machine;
     double size = (double)(is_limited ? allowed : machine) / GIB;
     const char *whose = is_limited ? " for this container or service" : "";
-    if (size < ENOUGH_GIB) {
+    uint64_t per_image = ica_cgroup_decoder_bytes("", ICA_DEFAULT_MAX_DECODE_BYTES);
+    if (per_image < ICA_DEFAULT_MAX_DECODE_BYTES && (is_limited || size >= ENOUGH_GIB)) {
+        ica_checkup_add(checkup, "memory", ICA_CHECK_NOTE,
+                        "%.1f GiB for this container or service, so decoding one image may take "
+                        "%.1f GiB. The largest images need a limit of %.1f GiB: allow more, or "
+                        "refuse such images with --max-pixels.",
+                        (double)allowed / GIB, (double)per_image / GIB, ENOUGH_LIMIT_GIB);
+    } else if (size < ENOUGH_GIB) {
         ica_checkup_add(checkup, "memory", ICA_CHECK_NOTE,
                         "%.1f GiB%s, and the largest images need up to %.1f: allow more, or refuse "
                         "such images with --max-pixels.",
