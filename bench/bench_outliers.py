@@ -36,7 +36,7 @@ def measure(program: str, name: str, home: pathlib.Path) -> list[int]:
     for i, photo in enumerate(photo_sets.load(name)):
         truth[f"{i}{photo.file.suffix}"] = photo.labels[0]
         shutil.copy(photo.file, home / f"photos/{i}{photo.file.suffix}")
-    run("add", "photos")
+    run("add", "photos", "--effort", "best")
     clusters = json.loads(run("show", "photos", "-f", "json"))["clusters"]
     groups = {path: None if group["unclustered"] else group["description"] for group in clusters for path in group["image_ids"]}
     counts = collections.Counter((group, truth[path]) for path, group in groups.items() if group is not None)

@@ -153,6 +153,20 @@ class Answers(CollectionTest):
         self.assertTrue(any(row["outlier_score"] < 0.05 for row in reaching) and len(reaching) < len(every), every)
         self.assertEqual(self.outliers("--threshold", "0.05"), reaching)
 
+    def test_being_atypical_makes_an_outlier_only_in_groups_that_people_made(self):
+        for path in self.photos.iterdir():
+            if not path.name.startswith("mug"):
+                path.unlink()
+        shutil.copy(f"{support.SAMPLES}/balloon-1.jpg", self.photos)
+        self.command("update", "photos")
+        self.command("regroup", "photos", "--strategy", "kmeans", "--clusters", "1")
+        (self.folder / "labels.csv").write_text("path,label\n" + "".join(f"{path.name},mugs\n" for path in self.photos.iterdir()))
+        self.command("import", "photos", self.folder / "labels.csv", "--name", "given")
+        found, given = ({row["path"]: row for row in self.outliers("--grouping", grouping)} for grouping in ("1", "given"))
+        self.assertGreater(found["balloon-1.jpg"]["atypicality"], 0.5)
+        self.assertEqual(found["balloon-1.jpg"]["outlier_score"], 0)
+        self.assertEqual([path for path, row in given.items() if row["outlier_score"] >= 0.3], ["balloon-1.jpg"])
+
 
 if __name__ == "__main__":
     support.main()

@@ -77,7 +77,7 @@ static void print_next_steps(const struct ica_collection_command *command,
         ica_complain("--accept all sets aside those that are certain");
     }
     if (n_suggested > n_certain) {
-        ica_complain("review those worth a look under \"Clean up\" on the web page "
+        ica_complain("check those worth a look under \"Review\" on the web page "
                      "(`image-cluster-ai serve`)");
     }
     if (summary->aside.n_images > 0 && *command->snapshot->collection.folder) {

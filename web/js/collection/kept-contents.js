@@ -233,7 +233,7 @@ export class KeptContents extends EventTarget {
     return api.facesIn(this.id, [Number(id)]);
   }
 
-  /** How many images Clean up has set aside; no group shows them. */
+  /** How many images are set aside; no group shows them. */
   get asideCount() {
     return this.#state.asideCount;
   }

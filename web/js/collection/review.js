@@ -1,5 +1,5 @@
 // The doubtful photos of the grouping that is shown: its likely errors and, if it learns, the server's questions.
-// It keeps questions in hand, so that the user never waits for the server.
+// It fetches questions ahead, so that the user never waits for the server.
 
 import * as api from "../api/collections.js";
 import { ApiError } from "../api/client.js";
@@ -98,7 +98,9 @@ export class Review extends EventTarget {
   async #readErrors() {
     const { id, byEvent } = this.#collection;
     const { images } = byEvent ? { images: [] } : await api.outliers(id, { limit: MAX_ERRORS, grouping: this.#grouping });
-    return images.filter(({ score }) => score >= api.OUTLIER_SCORE).map(({ id: image, group: now, nearest }) =>
+    const misplaced = images.filter(({ score }) => score >= api.OUTLIER_SCORE && score < 1);
+    const unusual = images.filter(({ score }) => score === 1); // These are often in the right group.
+    return [...misplaced, ...unusual].map(({ id: image, group: now, nearest }) =>
       ({ image, now, likely: [now, nearest].flatMap((group) => (group === null ? [] : { group })) }));
   }
 
@@ -119,7 +121,7 @@ export class Review extends EventTarget {
       try {
         const made = await api.decide(this.#collection.id, api.ANY_REVISION, { ...sent, grouping: this.#grouping, follow });
         this.#errors = this.#errors?.filter(({ image }) => !made.followers?.some((one) => one.image === image));
-        await (follow && this.load().catch(() => {})); // The answer is saved, and the questions in hand will do.
+        await (follow && this.load().catch(() => {})); // The answer is saved, and the earlier questions will do.
         return made;
       } catch (error) {
         step.hasFailed = true;

@@ -155,7 +155,7 @@ enum ica_status ica_clean_up_check_removal(const struct ica_clean_up *rechecked,
         return ica_error_set(
             err, ICA_ECONFLICT,
             "An earlier version set it aside, but it belongs to an album or differs from the photo "
-            "that is kept. Decide again under \"Clean up\" on the web page.");
+            "that is kept. Decide again under \"Review\" on the web page.");
     }
     return to_keep &&
                    (to_keep->problem || (to_keep->info.incomplete && !to_remove->info.incomplete))

@@ -7,7 +7,7 @@
 
 #define MAX_BYTES ((size_t)512 << 20)
 /* Raise it when a stored struct or the way to compute one changes. */
-#define RESULT_FORMAT 7
+#define RESULT_FORMAT 8
 
 struct ica_derived_result ica_derived_result_of(struct ica_collections *collections, const char *id,
                                                 const char *name)

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Finds outliers. The classifier of label_errors.h finds images that belong in another group. It
- * must choose one of the groups, so similarities find the images that belong in none. */
+ * must choose one of the groups, so similarities find the images that people have put into a group
+ * although they belong in none. A clustering leaves such images ungrouped: its atypical members are
+ * misplaced no more often than the others. */
 #include "application/collections/derived/outliers.h"
 
 #include <math.h>
@@ -32,6 +34,7 @@ struct group {
 struct rater {
     struct ica_vector_table *table;
     const struct ica_decided_groups *decided;
+    bool is_by_people; /* the groups were imported, or began as class folders */
     struct group *groups;
     int64_t *labels; /* per image: its group's index, or ICA_LABEL_NONE; -1 if it is not judged */
     struct ica_outlier *ratings; /* per image; the score is negative without an embedding */
@@ -66,7 +69,8 @@ static void rate_members(const struct rater *self, int64_t g, size_t members[])
         double atypical =
             group->size > 1 ? ica_outlier_score(similarity(self, members[m], g), group->most) : 0;
         self->ratings[members[m]].atypicality = atypical;
-        self->ratings[members[m]].score = 1 - 1 / (1 + pow(2 * atypical, STEEPNESS));
+        self->ratings[members[m]].score =
+            self->is_by_people ? 1 - 1 / (1 + pow(2 * atypical, STEEPNESS)) : 0;
     }
 }
 
@@ -80,22 +84,29 @@ static int compare(const void *a, const void *b)
     return (left->image > right->image) - (left->image < right->image);
 }
 
+static int compare_atypicality(const void *a, const void *b)
+{
+    const struct ica_outlier *left = a;
+    const struct ica_outlier *right = b;
+    int order = ICA_ORDER(right->atypicality, left->atypicality);
+    return order ? order : ICA_ORDER(left->image, right->image);
+}
+
 /* Judge only the groups of the least typical images, and the groups most similar to those images.
  */
 static void narrow(const struct rater *self)
 {
     struct ica_outlier worst[MAX_GROUPS / 2];
-    struct ica_top_k top = {worst, 0, ICA_ARRAY_LEN(worst), sizeof *worst, compare};
+    struct ica_top_k top = {worst, 0, ICA_ARRAY_LEN(worst), sizeof *worst, compare_atypicality};
     for (size_t i = 0; i < self->decided->n; i++) {
-        ica_top_k_offer(&top, &self->ratings[i]);
+        if (self->labels[i] >= 0 && self->labels[i] != ICA_LABEL_NONE) {
+            ica_top_k_offer(&top, &self->ratings[i]);
+        }
     }
     for (size_t k = 0; k < top.n; k++) {
         int64_t own = self->labels[worst[k].image];
         int64_t nearest = own;
         double best = -1;
-        if (worst[k].score <= 0) {
-            continue;
-        }
         for (int64_t g = 0; g < (int64_t)self->decided->n_groups; g++) {
             double value =
                 g != own && self->groups[g].size > 1 ? similarity(self, worst[k].image, g) : -1;
@@ -113,8 +124,7 @@ static void narrow(const struct rater *self)
 /* The certainty assumes scattered errors, as people make them. A clustering errs between similar
  * groups, so there the other group's chance counts too, as far as the classifier recognises the
  * image's own group. For an ungrouped image it counts as far as the image resembles that group. */
-static void add_doubts(const struct rater *self, const struct ica_label_errors *doubts,
-                       bool is_imported)
+static void add_doubts(const struct rater *self, const struct ica_label_errors *doubts)
 {
     for (size_t i = 0; i < doubts->n; i++) {
         if (doubts->items[i].label != ICA_LABEL_NONE) {
@@ -133,10 +143,10 @@ static void add_doubts(const struct rater *self, const struct ica_label_errors *
                                           self->groups[doubt->likely].most);
         } else {
             const struct group *own = &self->groups[doubt->label];
-            trust = is_imported ? 0 : own->recognised / (double)own->size;
+            trust = self->is_by_people ? 0 : own->recognised / (double)own->size;
             rating->score = fmax(rating->score, doubt->certainty);
         }
-        rating->score = MAX_SCORE * fmax(rating->score, pow(trust * doubt->likely_chance, 2));
+        rating->score = MAX_SCORE * fmax(rating->score, trust * doubt->likely_chance);
         rating->nearest = self->decided->items[doubt->likely].id;
     }
 }
@@ -145,7 +155,12 @@ static enum ica_status rate(struct ica_outlier ratings[], struct ica_collections
                             const struct ica_snapshot *snapshot,
                             const struct ica_outlier_query *query, struct ica_error *err)
 {
-    struct rater self = {.decided = &snapshot->groups[query->grouping], .ratings = ratings};
+    const struct ica_grouping *grouping = &snapshot->groupings->items[query->grouping];
+    struct rater self = {.decided = &snapshot->groups[query->grouping],
+                         .is_by_people =
+                             strcmp(grouping->reason, ICA_IMPORTED_REASON) == 0 ||
+                             ica_grouping_draft(grouping->settings) == ICA_DRAFT_OF_LABELS,
+                         .ratings = ratings};
     enum ica_status status = ica_collections_vectors(collections, snapshot, &self.table, err);
     if (status) {
         return status;
@@ -174,8 +189,7 @@ static enum ica_status rate(struct ica_outlier ratings[], struct ica_collections
         status ? status
                : ica_labels_judge(&doubts, self.labels, collections, snapshot, query->monitor, err);
     if (!status) {
-        const char *reason = snapshot->groupings->items[query->grouping].reason;
-        add_doubts(&self, &doubts, strcmp(reason, ICA_IMPORTED_REASON) == 0);
+        add_doubts(&self, &doubts);
     }
     ica_label_errors_clear(&doubts);
     ica_vector_table_release(self.table);
@@ -234,14 +248,6 @@ static bool is_wanted(const struct ica_snapshot *snapshot, const struct ica_outl
     }
     return query->images ? is_named
                          : !snapshot->images->items[i].is_hidden && !snapshot->marks[i].is_aside;
-}
-
-static int compare_atypicality(const void *a, const void *b)
-{
-    const struct ica_outlier *left = a;
-    const struct ica_outlier *right = b;
-    int order = ICA_ORDER(right->atypicality, left->atypicality);
-    return order ? order : ICA_ORDER(left->image, right->image);
 }
 
 static enum ica_status select_top(const struct ica_outlier ratings[],
