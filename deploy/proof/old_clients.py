@@ -13,7 +13,7 @@ import subprocess
 from proof import roots
 from proof.report import ROOT, Report
 
-RELEASE = "d44f8987"  # 0.5.0
+RELEASE = "8c966e4a"  # 0.6.0
 BUILD = ROOT / "build/debug"
 DIFFERENCES = pathlib.Path(__file__).with_name("differences.tsv")
 # What programs see of the HTTP API, the command line and Python.
@@ -21,8 +21,9 @@ SCRIPTS = {
     "integration": """openapi v1 v1_models http access sharing privacy library collections collection_files
         collection_images collection_lists collection_names collection_themes collection_categories
         collection_text_search timeline dates people image_text videos clean_up duplicates labels cli search
-        search_filters exports collection_commands remote_collections""",
-    "python": "package client curation duplicates people image_text",
+        search_filters exports collection_commands remote_collections albums answers classify copies
+        datasets event_groupings export_contents group_by jobs like outputs review spare_copies""",
+    "python": "package client albums curation datasets duplicates people image_text",
 }
 # The failed cases of unittest, cmocka and Node.js.
 FAILURE = re.compile(r"^(?:(?:FAIL|ERROR): (\w+)|\[  FAILED  \] (test_\w+)|✖ (.+) \([\d.]+ms\))", re.MULTILINE)
