@@ -1,6 +1,6 @@
 # Image Cluster AI: one native program. `cmake --list-presets` shows the ways to build it.
 cmake_minimum_required(VERSION 3.22)
-project(image-cluster-ai VERSION 0.6.0 LANGUAGES C
+project(image-cluster-ai VERSION 0.7.0 LANGUAGES C
         DESCRIPTION "Offline image clustering and semantic search for photo libraries and datasets")
 
 set(CMAKE_C_STANDARD 17)

@@ -42,7 +42,7 @@ RUN mkdir /opt/weights \
 FROM debian:${DEBIAN_TAG}
 LABEL org.opencontainers.image.title="Image Cluster AI" \
       org.opencontainers.image.description="Offline image clustering and semantic search for photo libraries and datasets" \
-      org.opencontainers.image.version="0.6.0" \
+      org.opencontainers.image.version="0.7.0" \
       org.opencontainers.image.licenses="Apache-2.0"
 
 # FFmpeg (480 MB, GPL) and Tesseract (80 MB) are left out. For videos and the text in images, build with

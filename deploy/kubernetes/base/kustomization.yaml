@@ -15,7 +15,7 @@ labels:
 images:
   - name: image-cluster-ai-api
     newName: registry.example.org/image-cluster-ai-api
-    newTag: 0.6.0
+    newTag: 0.7.0
 
 # The generated name has a hash of the content, so a change here starts a rolling update.
 configMapGenerator:
