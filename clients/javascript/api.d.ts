@@ -2446,7 +2446,7 @@ export interface components {
              */
             limit?: number;
             /**
-             * @description Minimum `score`. Above 0, the list also has the grouped images whose `atypicality` reaches it, answered or not, as far as `limit` leaves room.
+             * @description Minimum `score`. Above 0, the list also has the grouped images whose `atypicality` reaches it, as far as `limit` leaves room.
              * @default 0
              */
             threshold?: number;

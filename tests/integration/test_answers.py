@@ -73,21 +73,18 @@ class Answers(CollectionTest):
         self.command("import", "photos", self.folder / "labels.csv")
         with self.serve("--library-interval", "86400") as server:
             self.start(server)
-
-            def doubted():
-                return {one["name"]: one["nearest"] for one in server.get(self.path + "/outliers?grouping=2")["images"] if one["score"] >= 0.3}
-
+            route = "/outliers?grouping=2&threshold=0.3"
             groups = self.images("/images?grouping=2", "group")
             expected = {f"{hue}-5.png": groups[f"{hue}-0.png"] for hue in ("red", "green", "blue")}
             for name, decision in (("red-5.png", {"kind": "gather", "group": groups["green-0.png"]}),
                                    ("blue-5.png", {"kind": "fits", "group": groups["blue-5.png"]}),
                                    ("green-5.png", {"kind": "gather", "into": "none"})):
-                self.assertEqual(doubted(), expected)
+                self.assertEqual(self.images(route, "nearest"), expected)
                 self.decide(name, grouping=2, **decision)
                 del expected[name]
-            self.assertEqual(doubted(), {})
+            self.assertEqual(self.images(route, "nearest"), {})
             self.command("undo", "photos")
-            self.assertEqual(list(doubted()), ["green-5.png"])
+            self.assertEqual(list(self.images(route, "nearest")), ["green-5.png"])
 
 
 if __name__ == "__main__":

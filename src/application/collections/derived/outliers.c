@@ -269,11 +269,11 @@ static enum ica_status select_top(const struct ica_outlier ratings[],
             bool is_grouped = snapshot->groups[query->grouping].groups[i] != ICA_NO_CLUSTER;
             const struct ica_outlier rating =
                 is_junk ? (struct ica_outlier){i, 1, ratings[i].nearest, 1} : ratings[i];
-            bool is_doubted =
-                rating.score >= query->threshold && (query->images || !answers[i].is_confirmed);
+            bool is_open = query->images || !answers[i].is_confirmed;
+            bool is_doubted = rating.score >= query->threshold;
             bool is_atypical =
                 rating.atypicality >= query->threshold && (query->images || is_grouped || is_junk);
-            if (ratings[i].score >= 0 && is_wanted(snapshot, query, i) &&
+            if (ratings[i].score >= 0 && is_open && is_wanted(snapshot, query, i) &&
                 (is_second ? is_atypical && !is_doubted : is_doubted)) {
                 ica_top_k_offer(&top, &rating);
             }

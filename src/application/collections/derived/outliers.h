@@ -25,9 +25,9 @@ struct ica_outlier_query {
 };
 
 /* Put up to `limit` images into `out`, highest score first, ties by number. With a threshold,
- * places that are left go to grouped images that reach it by their atypicality, answered or not:
- * version 0.5.0 listed those. Images without an embedding are left out. Scores are stored until
- * images or groups change. Fails with ICA_ECANCELLED, ICA_ENOMEM, or an error of the store. */
+ * places that are left go to grouped images that reach it by their atypicality: version 0.5.0
+ * listed those. Images without an embedding are left out. Scores are stored until images or groups
+ * change. Fails with ICA_ECANCELLED, ICA_ENOMEM, or an error of the store. */
 enum ica_status ica_outliers_find(struct ica_collections *collections,
                                   const struct ica_snapshot *snapshot,
                                   const struct ica_outlier_query *query, struct ica_outlier out[],
