@@ -34,7 +34,9 @@ void ica_program_open_features(struct program *program, const struct ica_setting
             : ica_error_set(&error, ICA_ENOTFOUND, "It has no folder: set --cache-dir.");
     if (status || ica_sqlite_feature_cache_open(&program->cache, path, settings->cache_size_bytes,
                                                 build, &error)) {
-        ica_log(settings->no_cache ? ICA_LOG_INFO : ICA_LOG_WARNING, "cache",
+        /* Scheduled jobs often have no cache folder, and would mail a warning after each run. */
+        bool expects_cache = !settings->no_cache && (program->cache_dir[0] || *settings->cache_dir);
+        ica_log(expects_cache ? ICA_LOG_WARNING : ICA_LOG_INFO, "cache",
                 "Running without the cache of embeddings. %s", error.text);
     }
     program->features = settings->no_cache ? NULL : program->cache;

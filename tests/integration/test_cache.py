@@ -223,6 +223,14 @@ class Cache(unittest.TestCase):
         self.database.mkdir(parents=True)
         self.assertIn("Running without the cache", self.attempt("embed", SAMPLES[0]).stderr)
 
+    def test_a_folder_that_cannot_be_made_is_reported_only_if_the_user_named_it(self):
+        (self.folder / "cache").touch()
+        self.assertIn("Running without the cache", self.attempt("embed", SAMPLES[0]).stderr)
+        environment = {name: value for name, value in os.environ.items() if name not in ("ICA_NO_CACHE", "ICA_CACHE_DIR")}
+        done = subprocess.run([support.PROGRAM, "embed", SAMPLES[0]], capture_output=True, text=True, check=True,
+                              env=environment | {"XDG_CACHE_HOME": str(self.folder / "cache")})
+        self.assertEqual(done.stderr, "")
+
     def test_damage(self):
         first = self.cluster()
         with sqlite3.connect(self.database) as database:
