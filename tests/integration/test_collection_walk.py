@@ -165,10 +165,12 @@ class CollectionWalk(CollectionTest):
             self.assertLessEqual(set(copies["images"]), view.shown)
             self.assertIn(copies["best"], copies["images"])
         listed = {image["id"] for image in user.get("/outliers?threshold=0&limit=100")["images"]}
-        moved = {number for one in user.get("/decisions")["decisions"] if one["kind"] == "gather" and not one["undone"]
-                 for number in one["images"]}
-        self.assertLessEqual(listed, set(view.shown))
-        self.assertLessEqual({number for number in view.shown if view.images[number]["group"] is not None} - moved, listed)
+        done = [one for one in user.get("/decisions")["decisions"] if not one["undone"]]
+        moved = {number for one in done if one["kind"] == "gather" for number in one["images"]}
+        kept = {number for one in done if one["kind"] == "fits" for number in view.shown & set(one["images"])
+                if view.images[number]["group"] == one["group"]}
+        self.assertLessEqual(listed, set(view.shown) - kept)
+        self.assertLessEqual({number for number in view.shown if view.images[number]["group"] is not None} - moved - kept, listed)
         found = user.get(f"/search?images={min(view.readable)}&limit=100")["images"]
         self.assertCountEqual([image["id"] for image in found], view.shown)
         placed = {place[0] for place in user.get("/map")["places"]}  # a damaged file keeps its place
