@@ -53,7 +53,7 @@ build_for() {
     case $1 in
         asan | tsan | fuzz) build_preset "$1" ;;
         debug | coverage) build_preset "$1" --target all benchmarks ;;
-        release | any) add_tests_to_release && build_preset release --target all benchmarks ;;
+        release | any | stress) add_tests_to_release && build_preset release --target all benchmarks ;;
         analyze) add_tests_to_release ;; # the analyser needs only the compiler's flags
         *) add_tests_to_release && build_preset release --target all ;;
     esac
