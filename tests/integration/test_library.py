@@ -77,7 +77,8 @@ class LibraryTest(unittest.TestCase):
             self.assertIn("Image nobody.jpg not found", self.search(server, 404, image_id="nobody.jpg")["detail"])
             for field, parameters in (("image_id", {}), ("limit", {"image_id": "a", "limit": "0"}),
                                       ("threshold", {"image_id": "a", "threshold": "2"}),
-                                      ("text", {"text": ""}), ("colour", {"colour": "red"}),
+                                      ("text", {"text": ""}), ("text", {"text": "\0a"}),
+                                      ("colour", {"colour": "red"}),
                                       ("image_id", {"text": "a", "image_id": "b"})):
                 self.assertEqual(self.search(server, 422, **parameters)["field"], field)
             twice = server.request("GET", "/v1/similar?image_id=a&image_id=b")
