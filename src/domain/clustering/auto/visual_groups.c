@@ -30,9 +30,10 @@
 #define MIN_SPREAD       0.02 /* keeps the cohesion of near-duplicates finite */
 #define COPY_COSINE      0.95 /* a leaf may also have other shots of the same thing */
 /* Ordinary photos have no gaps between their kinds, so the tree cuts through many of their links. A
- * group is clear if it keeps nearly all of its links, or most of them while it loses fewer than a
- * few images have. */
-#define CLEAR_ISOLATION 0.9
+ * group is clear if it keeps four fifths of its links, or half of them while it loses fewer than a
+ * few images have. A higher share would take a large dataset of similar kinds for ordinary photos.
+ */
+#define CLEAR_ISOLATION 0.8
 #define LOST_IMAGES     6
 
 struct cut {
