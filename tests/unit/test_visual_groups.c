@@ -95,12 +95,33 @@ static void test_tiny_and_blank_sets_are_one_group(void **state)
     assert_int_equal(find(30), 1);
 }
 
+/* As in a dataset of tiny images, over a tenth of their links lead to other kinds. */
+static void test_large_kinds_that_overlap_are_clear(void **state)
+{
+    (void)state;
+    const size_t n_kinds = 6;
+    make_kinds(n_kinds);
+    for (size_t row = 0; row < MAX_ROWS; row++) {
+        vectors[row][row % n_kinds] -= 0.75F;
+    }
+    const struct ica_features features = {.n = MAX_ROWS, .dim = DIM, .embeddings = vectors[0]};
+    struct ica_visual_groups visual = {0};
+    assert_int_equal(ica_visual_groups_find(&features, ICA_WORK_ALONE, &visual, NULL), ICA_OK);
+    size_t n_clear = 0;
+    for (size_t row = 0; row < MAX_ROWS; row++) {
+        n_clear += visual.borders[row].is_clear;
+    }
+    ica_visual_groups_clear(&visual);
+    assert_int_equal(n_clear, MAX_ROWS);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(test_kinds_of_any_size_are_found_whole),
         cmocka_unit_test(test_copies_stay_with_their_kind),
         cmocka_unit_test(test_a_burst_is_no_kind),
+        cmocka_unit_test(test_large_kinds_that_overlap_are_clear),
         cmocka_unit_test(test_tiny_and_blank_sets_are_one_group),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
