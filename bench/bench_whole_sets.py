@@ -5,16 +5,15 @@
 usage: bench_whole_sets.py BIN FOLDER ... [--scale]
 
 BIN is as for scoreboard.py. An image's class is the name of its folder, and each FOLDER needs a name
-of its own. The peers get SigLIP's embeddings, and then both models', joined as in the program.
+of its own. The peers get both models' embeddings, joined as in the program.
 Seconds are for grouping, and for the program also naming. Memory is that of the whole
 process. An ungrouped image counts as a group. --scale instead times 10,000 and 100,000 embeddings,
 each a blend of three images of one class.
-needs: evoc, and what scoreboard.py needs
+needs: what scoreboard.py needs
 """
 from __future__ import annotations
 
 import argparse
-import base64
 import importlib
 import json
 import pathlib
@@ -26,13 +25,10 @@ from typing import Any, NamedTuple
 
 import measure
 import numpy as np
-import photo_sets
 import scoreboard
-from scoreboard import SIGLIP_DIM, Matrix
-from sklearn import cluster, metrics, preprocessing
+from scoreboard import Matrix
+from sklearn import cluster, metrics
 
-METRIC = photo_sets.ROOT / "data/concepts/siglip-base-patch16-224.metric.tsv"
-DEFAULT_MODEL_WEIGHT = 0.63  # as in joined_features.c
 SCALES = (10_000, 100_000)
 BLENDED = 3
 WARM_UP_ROWS = 2000
@@ -44,37 +40,20 @@ class Result(NamedTuple):
     peak_bytes: int
 
 
-def features(file: str, which: str) -> Matrix:
-    both = np.load(file, mmap_mode="r")
-    rows = preprocessing.normalize(both[:, -SIGLIP_DIM:])
-    if which == "joined":
-        table = [line.split("\t") for line in METRIC.read_text(encoding="utf-8").splitlines()
-                 if not line.startswith(("#", "model\t"))]
-        weights = np.array([np.frombuffer(base64.b64decode(row[3]), np.int8) * np.float32(row[2]) for row in table])
-        rows = np.hstack([preprocessing.normalize(rows @ weights.T + np.array([row[1] for row in table], np.float32)),
-                          DEFAULT_MODEL_WEIGHT * preprocessing.normalize(both[:, :-SIGLIP_DIM])])
-    rows -= rows.mean(axis=0)
-    return np.asarray(preprocessing.normalize(rows, copy=False))
-
-
-def act_as_peer(peer: str, file: str, which: str, n_classes: str) -> None:
-    rows = features(file, which)
-    method: Any = scoreboard.leiden
-    if peer == "k-means":
-        method = cluster.KMeans(int(n_classes), random_state=0).fit_predict
-    elif peer == "EVoC":
-        method = importlib.import_module("evoc").EVoC(random_state=0).fit_predict
+def act_as_peer(peer: str, file: str, n_classes: str) -> None:
+    rows = scoreboard.peer_rows(np.load(file, mmap_mode="r"))
+    method: Any = cluster.KMeans(int(n_classes), random_state=0).fit_predict if peer == "k-means" else scoreboard.PEERS[peer]
+    if peer == "EVoC":
         method(rows[:WARM_UP_ROWS])  # compiles it
     start = time.monotonic()
     print(json.dumps([method(rows).tolist(), time.monotonic() - start]))
 
 
-def run_peer(peer: str, file: pathlib.Path, which: str, n_classes: int) -> Result:
-    run = measure.run([sys.executable, __file__, "--peer", peer, file, which, str(n_classes)],
+def run_peer(peer: str, file: pathlib.Path, n_classes: int) -> Result:
+    run = measure.run([sys.executable, __file__, "--peer", peer, file, str(n_classes)],
                       env=measure.clean_environment())
     labels, seconds = json.loads(run.stdout)
-    return Result(np.array([label if label >= 0 else -1 - row for row, label in enumerate(labels)]),
-                  seconds, run.peak_bytes)
+    return Result(np.array(labels), seconds, run.peak_bytes)
 
 
 def run_program(programs: pathlib.Path, file: pathlib.Path, *options: str) -> Result:
@@ -98,8 +77,7 @@ def compare(programs: pathlib.Path, file: pathlib.Path, classes: Matrix) -> None
     print_row(f"{file.stem}: default", classes, run_program(programs, file))
     print_row(f"`--clusters {n}`", classes, run_program(programs, file, "--clusters", str(n)))
     for peer in "k-means", "Leiden", "EVoC":
-        for which in "SigLIP", "joined":
-            print_row(f"{peer}, {which}", classes, run_peer(peer, file, which, n))
+        print_row(peer, classes, run_peer(peer, file, n))
 
 
 def embed(programs: pathlib.Path, folders: list[pathlib.Path]) -> dict[pathlib.Path, Matrix]:
@@ -129,7 +107,7 @@ def time_blends(programs: pathlib.Path, sets: dict[pathlib.Path, Matrix]) -> Non
             rows, classes = blend(sets, n)
             np.save(file, rows)
             print_row(f"{n:,}", classes, run_program(programs, file, "--effort", "best", "--themes", "off"))
-            print_row("EVoC, joined", classes, run_peer("EVoC", file, "joined", 0))
+            print_row("EVoC", classes, run_peer("EVoC", file, 0))
 
 
 def main() -> None:

@@ -10,17 +10,18 @@ their class, in brackets the same for the word nearest to each group's mean embe
 share under a number or another empty name, and the share in groups that differ only by a number.
 The score is the adjusted Rand index; for a single kind, or kinds among unrelated
 photos, it is the mean F1 of each kind's best group. "Tree" is the first effort with --themes off.
-The peers get SigLIP's embeddings. No method is given the number of classes.
+The peers get both models' embeddings, joined as in the program. No method is given the number of classes.
 Each suite ends with its means, and with the first effort's largest loss to each baseline on one set.
 Held-out, unseen and mixed-unseen run only if named: never tune on them.
 In draws of mixed photos, one is placed if at least three photos of its group, and more than half, are
 of its broad kind. It is misplaced if at most half are. A SET with a "/" is the folder of a library.
 "Into" sorts sets into the names of their classes, and "colours" groups them by colour.
-needs: numpy pillow scikit-learn igraph, what bench_library.py needs, and SigLIP in $ICA_MODELS_DIR
+needs: numpy pillow scikit-learn igraph evoc, what bench_library.py needs, and SigLIP in $ICA_MODELS_DIR
 """
 from __future__ import annotations
 
 import argparse
+import base64
 import collections
 import functools
 import importlib
@@ -44,6 +45,7 @@ import photo_sets
 from PIL import Image, ImageDraw, ImageOps
 from sklearn.metrics import adjusted_rand_score, silhouette_score
 from sklearn.neighbors import kneighbors_graph
+from sklearn.preprocessing import normalize
 from tokenizers import Tokenizer
 
 sys.path.insert(0, str(photo_sets.ROOT / "tools/training"))
@@ -76,7 +78,9 @@ PLANTED_KINDS = {"pokemon": 4, "medical": 2, "steel": 2, "charts": 2, "jewellery
 PLANTED_SIZE, LIBRARY_SIZE = 15, 592
 MODELS, SIGLIP_DIM, SIGLIP_TOKENS = ("efficientnet-lite2", "siglip-base-patch16-224"), 768, 64
 CACHE = photo_sets.PHOTOS / "embeddings"
-NEIGHBOURS = 10
+METRIC = photo_sets.ROOT / "data/concepts/siglip-base-patch16-224.metric.tsv"
+DEFAULT_MODEL_WEIGHT = 0.63  # as in joined_features.c
+NEIGHBOURS, EVOC_COMPONENTS = 10, 4
 MIN_NAME_COSINE = 0.5
 EMPTY_NAME = re.compile(r"\(\d+\)$|^(other|more|unnamed) |\bpictures?\b")
 UPLOAD_SIZES, UPLOAD_DRAWS = (20, 60, 150), 10
@@ -187,15 +191,34 @@ def ward(rows: Matrix) -> Matrix:
                         key=lambda cut: silhouette_score(distances, cut, metric="precomputed")))
 
 
+def evoc(rows: Matrix) -> Matrix:
+    """Each image that it leaves ungrouped gets a label of its own."""
+    if len(rows) <= EVOC_COMPONENTS:  # it refuses so few
+        return np.zeros(len(rows), int)
+    labels = importlib.import_module("evoc").EVoC(random_state=0).fit_predict(rows)
+    return np.where(labels >= 0, labels, -1 - np.arange(len(rows)))
+
+
+PEERS = {"Leiden": leiden, "Ward": ward, "EVoC": evoc}
+
+
 def siglip_rows(items: list[Item]) -> Matrix:
     rows = np.array([item.embeddings[-SIGLIP_DIM:] for item in items])
     return np.asarray(rows / np.linalg.norm(rows, axis=1, keepdims=True))
 
 
-def run_peer(peer: str, items: list[Item]) -> list[Group]:
-    rows = siglip_rows(items)
+def peer_rows(both: Matrix) -> Matrix:
+    """What the peers cluster. They do better with both models' embeddings than with SigLIP's alone."""
+    table = [line.split("\t") for line in METRIC.read_text(encoding="utf-8").splitlines() if not line.startswith(("#", "model\t"))]
+    weights = np.array([np.frombuffer(base64.b64decode(row[3]), np.int8) * np.float32(row[2]) for row in table])
+    siglip = normalize(both[:, -SIGLIP_DIM:]) @ weights.T + np.array([row[1] for row in table], np.float32)
+    rows = np.hstack([normalize(siglip), DEFAULT_MODEL_WEIGHT * normalize(both[:, :-SIGLIP_DIM])])
     rows -= rows.mean(axis=0)
-    labels = (leiden if peer == "Leiden" else ward)(rows / np.linalg.norm(rows, axis=1, keepdims=True))
+    return np.asarray(normalize(rows, copy=False))
+
+
+def run_peer(peer: str, items: list[Item]) -> list[Group]:
+    labels = PEERS[peer](peer_rows(np.array([item.embeddings for item in items])))
     return [Group("", np.flatnonzero(labels == label).tolist()) for label in set(labels)]
 
 
@@ -425,7 +448,7 @@ def main() -> None:
                              "into, colours")
     parser.add_argument("--effort", nargs="+", default=["auto", "normal", "quick"], metavar="LEVEL")
     parser.add_argument("--no-peers", dest="peers", action="store_const", const=[],
-                        default=["Leiden", "Ward"])
+                        default=list(PEERS))
     parser.add_argument("--sheets", type=pathlib.Path, metavar="FOLDER")
     args = parser.parse_args()
     print(f"| score (groups) named [nearest word] empty namesakes | {' | '.join([*args.effort, 'tree', *args.peers])} |")
