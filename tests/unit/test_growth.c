@@ -177,6 +177,29 @@ static void test_a_new_kind_takes_its_images_from_a_broad_cluster(void **state)
     set_clear(&set);
 }
 
+/* The broad cluster 5 has four images of kind 2, and three of kind 1. */
+static void test_a_kind_that_outgrows_a_broad_cluster_leaves_it(void **state)
+{
+    struct test_random random = {54};
+    struct set set = set_new(19, 17);
+    struct ica_visual_groups found = {0};
+    struct ica_growth_row rows[19];
+    int64_t next_id = FIRST_NEW_ID;
+    (void)state;
+    for (size_t i = 0; i < 19; i++) {
+        draw(&set, i, i < 10 ? 0 : i < 13 ? 1 : 2, 0.15, &random);
+        int64_t id = i < 10 ? 7 : i < 17 ? 5 : NONE;
+        rows[i] = (struct ica_growth_row){id, id == NONE, id == 5};
+    }
+    assert_int_equal(ica_visual_groups_find(&set.features, ICA_WORK_ALONE, &found, NULL), ICA_OK);
+    assert_int_equal(ica_growth_place(&found, rows, &next_id, NULL), ICA_OK);
+    for (size_t i = 10; i < 19; i++) {
+        assert_int_equal(rows[i].cluster, i < 13 ? 5 : FIRST_NEW_ID);
+    }
+    ica_visual_groups_clear(&found);
+    set_clear(&set);
+}
+
 static void expect_invalid(struct set *set, int64_t next_id, const char *words)
 {
     struct ica_error error = {0};
@@ -335,6 +358,7 @@ int main(void)
         cmocka_unit_test(test_joined_born_and_alone),
         cmocka_unit_test(test_few_known_images_of_a_kind),
         cmocka_unit_test(test_a_new_kind_takes_its_images_from_a_broad_cluster),
+        cmocka_unit_test(test_a_kind_that_outgrows_a_broad_cluster_leaves_it),
         cmocka_unit_test(test_nothing_new),
         cmocka_unit_test(test_bad_input),
         cmocka_unit_test(test_small_sets),

@@ -86,15 +86,21 @@ enum ica_status ica_growth_choose(const struct ica_features *features,
 
 /* ---- Placing the new images ---- */
 
+/* What the current group has of a known cluster. */
+struct share {
+    size_t n_staying;
+    size_t n_leaving;
+};
+
 struct growth {
     const struct ica_features *features;
     struct ica_growth_row *rows;
     int64_t next_id;
     /* The known clusters, numbered from 0 in the order of their ids. */
-    int32_t *numbers; /* per row: its cluster's number, or ICA_NOISE */
-    int64_t *ids;     /* per number */
-    size_t *counts;   /* per number: its members in the current group; all zero between uses */
-    size_t *present;  /* the numbers that the current group has */
+    int32_t *numbers;     /* per row: its cluster's number, or ICA_NOISE */
+    int64_t *ids;         /* per number */
+    struct share *shares; /* per number; all zero between uses */
+    size_t *present;      /* the numbers that the current group has */
     struct ica_centroids centroids;
     size_t *positions; /* per row: its row in the centroids, which sum in the order of content */
 };
@@ -122,7 +128,7 @@ static enum ica_status sum_clusters(struct growth *self, struct ica_rows all,
     int32_t *labels = ica_scratch_array(scratch, all.n, sizeof *labels);
     self->numbers = ica_scratch_array(scratch, all.n, sizeof *self->numbers);
     self->ids = ica_scratch_array(scratch, all.n, sizeof *self->ids);
-    self->counts = ica_scratch_array(scratch, all.n, sizeof *self->counts);
+    self->shares = ica_scratch_array(scratch, all.n, sizeof *self->shares);
     self->present = ica_scratch_array(scratch, all.n, sizeof *self->present);
     self->positions = ica_scratch_array(scratch, all.n, sizeof *self->positions);
     for (size_t row = 0; row < all.n && !scratch->failed; row++) {
@@ -183,7 +189,8 @@ static int64_t nearest_present(const struct growth *self, size_t n_present, size
 }
 
 /* A group is of a known kind if a good part of it is clustered, or it holds most of a cluster. A
- * few strays of other clusters do not make it so. */
+ * few strays of other clusters do not make it so. Images that may leave a broad cluster keep its id
+ * only if they are nearly all of it: four giraffes leave three other "animals". */
 static void place_group(struct growth *self, struct ica_rows group)
 {
     size_t n_present = 0;
@@ -197,10 +204,14 @@ static void place_group(struct growth *self, struct ica_rows group)
         n_open += row->cluster == ICA_NO_CLUSTER || row->may_leave;
         has_new |= row->cluster == ICA_NO_CLUSTER && row->is_new;
         if (number >= 0) {
+            struct share *share = &self->shares[number];
             self->present[n_present] = (size_t)number;
-            n_present += self->counts[number]++ == 0;
+            n_present += share->n_staying + share->n_leaving == 0;
+            share->n_staying += !row->may_leave;
+            share->n_leaving += row->may_leave;
             n_clustered += !row->may_leave;
-            holds_cluster |= 2 * self->counts[number] > self->centroids.sizes[number];
+            size_t size = self->centroids.sizes[number];
+            holds_cluster |= 2 * share->n_staying > size || 4 * share->n_leaving > 3 * size;
         }
     }
     bool is_known = holds_cluster || 2 * n_clustered >= n_open;
@@ -214,7 +225,7 @@ static void place_group(struct growth *self, struct ica_rows group)
         }
     }
     for (size_t i = 0; i < n_present; i++) {
-        self->counts[self->present[i]] = 0;
+        self->shares[self->present[i]] = (struct share){0};
     }
 }
 
