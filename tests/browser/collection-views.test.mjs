@@ -252,7 +252,7 @@ pageTest("images are selected on the map and leave their groups", at("map"), { w
   await new Client(page).act("edit.putAlone");
   await view.getByText(plural("edit.movedAway", count)).waitFor();
   await undo(page);
-  await button(page, "edit.redo").waitFor();
+  await button(page, "edit.redo").first().waitFor(); // The toolbar has one, and for a while the message too.
   await eventually(async () => {
     const { total } = await ask(`collections/${collection.id}/groups`);
     assert.ok(total > 1, `${total} groups after undo`);
