@@ -5,6 +5,7 @@
 
 #include <ctype.h>
 #include <math.h>
+#include <signal.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -315,6 +316,26 @@ static void test_devices_are_chosen_by_name(void **state)
     }
 }
 
+static void test_the_thread_keeps_its_signal_stack(void **state)
+{
+    stack_t before;
+    stack_t after;
+    struct ica_graph_info info;
+    struct ica_network *network = NULL;
+    struct fixture fixture = {0};
+    (void)state;
+    assert_int_equal(sigaltstack(NULL, &before), 0);
+    assert_int_equal(ica_openvino_inference_open(&fixture.engine, NULL), ICA_OK);
+    assert_int_equal(ica_inference_inspect(fixture.engine, GRAPHS "no-image.onnx", &info, NULL),
+                     ICA_OK);
+    assert_int_equal(open_graph(&fixture, GRAPHS "no-image.onnx", "cpu", &network), ICA_OK);
+    assert_int_equal(sigaltstack(NULL, &after), 0);
+    ica_network_destroy(network);
+    ica_inference_destroy(fixture.engine);
+    assert_ptr_equal(after.ss_sp, before.ss_sp);
+    assert_int_equal(after.ss_size, before.ss_size);
+}
+
 int main(void)
 {
 #define TEST(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)
@@ -328,6 +349,7 @@ int main(void)
         TEST(test_what_cannot_be_opened),
         TEST(test_files_have_their_hashes),
         cmocka_unit_test(test_devices_are_chosen_by_name),
+        cmocka_unit_test(test_the_thread_keeps_its_signal_stack),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

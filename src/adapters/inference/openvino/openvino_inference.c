@@ -5,6 +5,7 @@
 #include "adapters/inference/openvino/openvino_inference.h"
 
 #include <ctype.h>
+#include <signal.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -36,13 +37,26 @@ static void copy_case(char *out, size_t size, const char *name, int (*change)(in
     out[i] = 0;
 }
 
+/* The first listing loads the CPU plugin. That gives the calling thread a signal stack, and unmaps
+ * it when any thread frees the core. AddressSanitizer unmaps a thread's signal stack as well, when
+ * the thread ends, and the second unmapping would hit other memory. So the thread gets its own
+ * back. */
+static ov_status_e list_devices(const ov_core_t *core, ov_available_devices_t *found)
+{
+    stack_t own = {.ss_flags = SS_DISABLE};
+    (void)sigaltstack(NULL, &own);
+    ov_status_e code = ov_core_get_available_devices(core, found);
+    (void)sigaltstack(&own, NULL);
+    return code;
+}
+
 static enum ica_status devices(struct ica_inference *self, struct ica_device list[],
                                size_t *n_devices, struct ica_error *err)
 {
     const struct openvino_inference *engine = (const struct openvino_inference *)self;
     ov_available_devices_t found = {0};
     *n_devices = 0;
-    ov_status_e code = ov_core_get_available_devices(engine->core, &found);
+    ov_status_e code = list_devices(engine->core, &found);
     if (code != OK) {
         (void)ica_openvino_error(err, "listing devices", code);
         return ica_error_set(err, ICA_EUNAVAILABLE, "Cannot list the inference devices.");
