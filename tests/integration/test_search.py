@@ -328,7 +328,7 @@ class SearchTest(unittest.TestCase):
 
     # What an older version has left
 
-    def restore_index(self):
+    def restore_index(self, version=1):
         """The stored index of a folder, and the files that it was made of."""
         images = DATA / "images"
         cut = (images / "long.jpg").read_bytes()[:-200]
@@ -341,7 +341,7 @@ class SearchTest(unittest.TestCase):
             os.utime(old / name, ns=(1_700_000_000 * 10**9,) * 2)
         index = self.folder / "data" / "image-cluster-ai" / "index.db"
         database = sqlite3.connect(index)
-        database.executescript((DATA / "indexes" / "index-1.sql").read_text())
+        database.executescript((DATA / "indexes" / f"index-{version}.sql").read_text())
         database.execute("UPDATE folders SET path = ?", (os.fsencode(old.resolve()),))
         database.commit()
         database.close()
@@ -375,17 +375,22 @@ class SearchTest(unittest.TestCase):
     def test_an_index_of_the_first_format_that_cannot_be_written(self):
         self.add_words_model()
         self.restore_index()
-        self.search_protected_index()
+        self.search_protected_index(n_images=3)
+
+    def test_an_index_of_the_second_format(self):
+        self.add_words_model()
+        self.restore_index(2)
+        vectors = self.vectors()
+        found = self.names("--image", SAMPLES / "mug-1.jpg", "--model", "clip-tiny", "old")
+        self.assertEqual(set(found), {f"old/{name}" for name in vectors})
+        self.assertEqual(self.vectors(), vectors)
 
     def test_an_index_of_the_second_format_that_cannot_be_written(self):
         self.add_words_model()
-        self.restore_index()
-        database = sqlite3.connect(self.folder / "data" / "image-cluster-ai" / "index.db")
-        database.executescript("ALTER TABLE files ADD COLUMN reading INTEGER NOT NULL DEFAULT 1; PRAGMA user_version = 2")
-        database.close()
-        self.search_protected_index()
+        self.restore_index(2)
+        self.search_protected_index(n_images=4)
 
-    def search_protected_index(self):
+    def search_protected_index(self, n_images):
         kept = self.folder / "kept"
         kept.mkdir()
         index = shutil.copy(self.folder / "data" / "image-cluster-ai" / "index.db", kept / "old.db")
@@ -393,7 +398,7 @@ class SearchTest(unittest.TestCase):
         done = self.protect(index)("search", "-f", "json", "--image", SAMPLES / "mug-1.jpg",
                                    "--model", "clip-tiny", "old", "--index", index)
         self.assertEqual((done.returncode, done.stderr), (OK, b""))
-        self.assertEqual(len(json.loads(done.stdout)["results"]), 3)
+        self.assertEqual(len(json.loads(done.stdout)["results"]), n_images)
         self.assertEqual(index.read_bytes(), content)
 
     def test_another_build_tries_again_what_could_not_be_read(self):
