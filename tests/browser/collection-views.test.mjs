@@ -250,9 +250,13 @@ pageTest("images are selected on the map and leave their groups", at("map"), { w
   await page.mouse.up();
   await view.getByText(plural("edit.imagesSelected", count)).waitFor();
   await new Client(page).act("edit.putAlone");
-  await view.getByText(plural("edit.movedAway", count)).waitFor();
+  // The message and the toolbar both say what was done, and both offer Redo.
+  const [message, toolbar] = [view.locator("ic-undo-bar"), view.locator(".toolbar")];
+  const what = plural("edit.movedAway", count);
+  await message.getByText(what).waitFor();
+  await button(toolbar, "edit.undoWhat", { what }).waitFor();
   await undo(page);
-  await button(page, "edit.redo").first().waitFor(); // The toolbar has one, and for a while the message too.
+  await button(toolbar, "edit.redo").waitFor();
   await eventually(async () => {
     const { total } = await ask(`collections/${collection.id}/groups`);
     assert.ok(total > 1, `${total} groups after undo`);
