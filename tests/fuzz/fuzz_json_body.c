@@ -10,6 +10,7 @@
 #include "http/request/body_members.h"
 #include "http/request/json_body.h"
 #include "http/routes/routes.h"
+#include "http/server/service.h"
 
 #define MAX_TEXT_BYTES 16
 #define MAX_SIZES      4
@@ -79,7 +80,9 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
     static const struct ica_http_route route = {.json = ICA_HTTP_JSON_NEEDED};
     static struct ica_http_request request; /* too large for the stack */
-    request = (struct ica_http_request){.route = &route};
+    static struct ica_http_shared shared;
+    static struct ica_http_service service = {.shared = &shared};
+    request = (struct ica_http_request){.route = &route, .service = &service};
     bring(&request.exchange, data, size);
     bool good = ica_http_json_read(&request);
     if (good) {
@@ -90,8 +93,8 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
         good = ica_http_members_end(&members);
     }
     ica_fuzz_check(good == (request.problem.status == 0));
-    ica_buffer_clear(&request.settings);
-    json_decref(request.json);
+    ica_http_json_release(&request);
+    ica_fuzz_check(atomic_load(&shared.json_bytes) == 0);
     ica_http_exchange_clear(&request.exchange);
     return 0;
 }
