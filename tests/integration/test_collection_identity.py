@@ -237,6 +237,15 @@ class Heirs(Watched):
         groups = self.server.groups(self.collection)
         self.assertEqual((groups.get("Ours"), groups.get("Theirs")), (("out/0.png",), ("out/1.png",)))
 
+    def test_a_name_does_not_pass_to_the_group_that_the_copy_has_left(self):
+        ours = self.decide("gather", "in/0", into="new")["group"]
+        self.decide("name", group=self.decide("gather", "out/0", "out/1", into="new")["group"], text="Theirs")
+        self.decide("name", group=ours, text="Ours")
+        self.decide("gather", "out/0", group=ours)
+        self.lose_originals()
+        groups = self.server.groups(self.collection)
+        self.assertEqual((groups.get("Ours"), groups.get("Theirs")), (("out/0.png",), ("out/1.png",)))
+
 
 def is_locked(path):
     """Whether another process holds a POSIX lock on the file."""

@@ -15,6 +15,7 @@
 struct image {
     int64_t heir; /* 0 unless it is leaving */
     bool is_apart;
+    bool was_apart;
     uint32_t overruled;  /* kinds in which its heir has a decision that it lacks */
     int64_t replaced_in; /* the last decision that gave its place in albums to a third image */
     uint32_t switches;   /* kinds that are on for it, at the current decision */
@@ -135,8 +136,10 @@ static size_t list_witnesses(const struct walk *walk, const struct ica_decision 
 {
     for (size_t i = 0; i < decision->n_witnesses; i++) {
         int64_t witness = decision->witnesses[i];
-        bool is_apart = ica_decision_has_group(decision->kind) && image_of(walk, witness)->is_apart;
-        out[i] = is_apart ? witness : successor_of(walk, witness);
+        const struct image *image = image_of(walk, witness);
+        bool stays =
+            ica_decision_has_group(decision->kind) && (image->is_apart || image->was_apart);
+        out[i] = stays ? witness : successor_of(walk, witness);
     }
     return ica_numbers_sort_unique(out, decision->n_witnesses);
 }
@@ -191,8 +194,9 @@ enum ica_status ica_decisions_pass_on(const struct ica_decisions *decisions,
         return ica_error_nomem(err, "the decisions");
     }
     for (size_t i = 0; i < n; i++) {
-        walk.images[successions[i].image] =
-            (struct image){.heir = successions[i].heir, .is_apart = successions[i].is_apart};
+        walk.images[successions[i].image] = (struct image){.heir = successions[i].heir,
+                                                           .is_apart = successions[i].is_apart,
+                                                           .was_apart = successions[i].was_apart};
     }
     for (size_t d = 0; d < decisions->n; d++) {
         if (!decisions->items[d].is_undone) {

@@ -4,7 +4,8 @@
  *
  *   hiding, favourites, albums  the heir has what either of the two had
  *   classes, dates, places      they pass unless the heir has its own
- *   moves, covers, witnesses    they pass unless a user keeps the heir in another group
+ *   moves, covers               they pass unless a user keeps the heir in another group
+ *   witnesses                   they pass only to an heir that was in the same group all along
  *   setting aside, duplicates   these choose between files, so only the role of kept copy passes */
 #ifndef ICA_DOMAIN_COLLECTION_INHERITANCE_H
 #define ICA_DOMAIN_COLLECTION_INHERITANCE_H
@@ -14,7 +15,8 @@
 struct ica_succession {
     int64_t image;
     int64_t heir;
-    bool is_apart; /* the heir stays in another group */
+    bool is_apart;  /* the heir stays in another group */
+    bool was_apart; /* the heir may have been in another group when a decision was made */
 };
 
 typedef enum ica_status ica_rewrite_decision(void *context, const struct ica_decision *decision,

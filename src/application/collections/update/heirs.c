@@ -74,6 +74,18 @@ static bool seat_heir(const struct ica_snapshot *snapshot, const struct ica_edit
     return true;
 }
 
+/* Whether the replay of the decisions may have the two in different groups at some point. */
+static bool was_apart(const struct ica_snapshot *snapshot, const struct ica_edited_groups *edited,
+                      const struct ica_succession *pair, const struct ica_assignment assignments[])
+{
+    size_t heir = ica_snapshot_find_image(snapshot, pair->heir);
+    const struct ica_assignment *from = ica_grouping_find_assignment(edited->found, pair->image);
+    const struct ica_assignment *to = ica_grouping_find_assignment(edited->found, pair->heir);
+    return edited->n > 0 && heir != SIZE_MAX && from && to &&
+           (edited->is_moved[heir] ||
+            assignments[to - edited->found->assignments].group != from->group);
+}
+
 static int by_image(const void *number, const void *draft)
 {
     return ICA_ORDER(*(const int64_t *)number, ((const struct ica_draft *)draft)->image);
@@ -116,6 +128,7 @@ static enum ica_status seat_heirs(struct ica_collections *collections, const cha
         }
         for (size_t i = 0; i < n && !status; i++) {
             bool is_seated = seat_heir(snapshot, &edited, &successions[i], assignments);
+            successions[i].was_apart |= was_apart(snapshot, &edited, &successions[i], assignments);
             has_changed |=
                 pass_draft(&successions[i], is_seated, drafts, out.n_drafts) || is_seated;
         }
