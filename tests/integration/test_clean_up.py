@@ -9,7 +9,6 @@ import pathlib
 import shutil
 import struct
 import tempfile
-import time
 import urllib.parse
 from unittest import mock
 
@@ -249,15 +248,15 @@ class CleanUp(CollectionTest):
 
     def test_a_photo_that_was_edited_after_it_was_set_aside_stays(self):
         self.start()
-        self.cull({OTHER: None})
-        decided = int(time.time())  # decisions are dated to the second
-        while (self.photos / OTHER).stat().st_mtime < decided + 1:
-            self.write([(OTHER, (self.roll / OTHER).read_bytes() + b"edited")])
-            time.sleep(0.1)
+        for name in (OTHER, BLACK):  # within the second of the decision, unless the machine is slow
+            (self.photos / name).touch()
+        self.command("update", "photos")
+        self.cull({OTHER: None, BLACK: None})
+        self.write([(OTHER, (self.roll / OTHER).read_bytes() + b"edited")])
         self.command("update", "photos")
         done = self.run_command("clean-up", "photos", "--move-to", self.aside)
         self.assertIn("modified after it was set aside", done.stderr)
-        self.assertEqual((done.returncode != 0, self.moved()), (True, set()))
+        self.assertEqual((done.returncode != 0, self.moved()), (True, {BLACK}))
 
     def test_shared_files_go_with_the_last_photo_that_has_them(self):
         twin, shared = "IMG_1004.jpeg", {"IMG_1004.AAE", "IMG_1004.MOV"}

@@ -15,6 +15,8 @@
 #include "domain/dataset/dataset.h"
 #include "domain/description/description.h"
 
+#define NS_PER_S 1000000000
+
 /* ---- Decisions ------------------------------------------------------------------------------- */
 
 struct edit_builder {
@@ -31,6 +33,7 @@ struct edit_builder {
     char coordinates[ICA_COORDINATES_SIZE];
     char class_text[sizeof ICA_CLASS_PREFIX + ICA_MAX_CLASS_NAME];
     bool changes_a_date;
+    bool is_postdated; /* the decision is dated to the next second */
 };
 
 static enum ica_status add_members(const struct edit_builder *builder,
@@ -334,6 +337,31 @@ static enum ica_status address_album(struct edit_builder *builder,
     return is_new ? ICA_OK : ica_lookup_album(queries, edit->group, &builder->members, err);
 }
 
+static enum ica_status date_after_file(void *context, const struct ica_collection_image *image,
+                                       const struct ica_assignment *assignment,
+                                       struct ica_error *err)
+{
+    struct edit_builder *builder = context;
+    (void)assignment;
+    (void)err;
+    builder->is_postdated |= image->mtime_ns / NS_PER_S == builder->decision.decided_s;
+    return ICA_OK;
+}
+
+/* Decisions are dated to the second, and a file that was modified in the second of its cull or
+ * later is not moved away. So a cull of a file from this very second is dated to the next. */
+static enum ica_status date_cull(struct edit_builder *builder,
+                                 struct ica_collection_queries *queries, struct ica_error *err)
+{
+    const struct ica_image_query query = {
+        .filter = {.numbers = builder->images.items, .n_numbers = builder->images.n},
+        .limit = SIZE_MAX};
+    builder->is_postdated = false;
+    enum ica_status status = queries->ops->images(queries, &query, date_after_file, builder, err);
+    builder->decision.decided_s += builder->is_postdated;
+    return status;
+}
+
 static enum ica_status make_decision(struct ica_change_maker *base,
                                      struct ica_collection_queries *queries,
                                      struct ica_collection_change *change, struct ica_error *err)
@@ -373,6 +401,7 @@ static enum ica_status make_decision(struct ica_change_maker *base,
     status = status ? status : check_edit(builder, err);
     if (!status && edit->kind == ICA_DECISION_CULL) {
         status = sort_replacements(builder, err);
+        status = status ? status : date_cull(builder, queries, err);
     }
     if (!status && edit->kind == ICA_DECISION_THEME) {
         status = check_theme(builder, queries, err);
@@ -421,6 +450,10 @@ enum ica_status ica_collections_edit(struct ica_collections *self, const char *i
     struct edit_builder builder = {.base = {.make = make_decision, .clear = clear_decision},
                                    .edit = edit};
     enum ica_status status = ica_optimistic_change(self, id, revision, &builder.base, err);
+    /* Whatever the caller then does to a file must not seem older than the decision. */
+    while (!status && builder.is_postdated && time(NULL) == builder.decision.decided_s - 1) {
+        (void)nanosleep(&(struct timespec){.tv_nsec = NS_PER_S / 100}, NULL);
+    }
     if (group) {
         *group = builder.decision.group;
     }

@@ -133,7 +133,7 @@ enum ica_status ica_clean_up_check_removal(const struct ica_clean_up *rechecked,
     const struct ica_snapshot_images *images = snapshot->images;
     const struct ica_collection_image *to_remove = &images->items[image];
     int64_t modified_s = to_remove->mtime_ns / NS_PER_S; /* a time in the future is ignored */
-    if (modified_s > snapshot->marks[image].decided_s && modified_s <= time(NULL)) {
+    if (modified_s >= snapshot->marks[image].decided_s && modified_s <= time(NULL)) {
         return ica_error_set(err, ICA_ECONFLICT, "It was modified after it was set aside.");
     }
     if (!ica_cull_find_keeper(snapshot->marks, images->numbers, images->n, image, keeper)) {
