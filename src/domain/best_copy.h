@@ -84,7 +84,7 @@ struct ica_copy_fate {
         ICA_COPY_IN_LIBRARY,  /* another program's library owns it */
         ICA_COPY_IN_ALBUM,    /* it or the copy that replaces it was put in an album */
         ICA_COPY_CHANGED,     /* changed or missing on disk since the comparison */
-        ICA_COPY_UNCONFIRMED, /* a chosen copy is changed or missing on disk */
+        ICA_COPY_UNCONFIRMED, /* a copy has changed or gone since a user chose */
         ICA_COPY_SPARE,
     } verdict;
     size_t instead;       /* for a spare copy: the row of a kept copy that is on disk */

@@ -6,6 +6,7 @@ import math
 import os
 import pathlib
 import struct
+import time
 import zlib
 
 import server as support
@@ -64,6 +65,42 @@ class SpareCopies(CollectionTest):
         self.command("clean-up", "photos", "--accept", "duplicates")
         self.command("clean-up", "photos", "--move-to", self.out)
         self.assertEqual(set(files_in(self.out)) - {".image-cluster-ai.moves"}, set(spare))
+
+    def check_edit_after_accepting(self, name, reason):
+        """A new date alone changes nothing. After an edit, each copy is a picture of its own."""
+        self.add({"a.png": png(rows()), "a (1).png": png(rows())})
+        self.command("clean-up", "photos", "--accept", "all")
+        (self.photos / name).touch()
+        self.command("update", "photos")
+        self.assertEqual(self.paths("duplicates", "--rest"), {"a (1).png"})
+        self.put({name: png(rows(GREEN))})
+        self.command("update", "photos")
+        self.assertIn("a (1).png", self.paths("duplicates"))
+        self.assertEqual(self.paths("duplicates", "--rest"), set())
+        self.assertIn(reason, self.run_command("clean-up", "photos", "--move-to", self.out).stderr)
+        self.assertTrue((self.photos / "a (1).png").exists())
+
+    def test_a_copy_that_was_edited_after_it_was_set_aside_is_not_spare(self):
+        self.check_edit_after_accepting("a (1).png", "It was modified after it was set aside")
+
+    def test_a_copy_is_not_spare_after_an_edit_of_the_kept_one(self):
+        self.check_edit_after_accepting("a.png", "a.png, which is kept in its place, has been modified since")
+
+    def test_a_copy_that_was_edited_after_another_was_chosen_is_not_spare(self):
+        self.add({"a.png": png(rows()), "b.png": png(rows())})
+        with self.serve() as server:
+            path = "/v1/collections/" + server.get("/v1/collections")["collections"][0]["id"]
+            server.wait()
+            chosen = [number for number, name in server.names(path).items() if name == "b.png"]
+            self.assertEqual(server.decide(path, kind="keep", images=chosen).status, 200)
+        self.assertEqual(self.paths("duplicates", "--rest"), {"a.png"})
+        decided = int(time.time())  # a choice is dated to the second
+        while (self.photos / "a.png").stat().st_mtime < decided + 1:
+            self.put({"a.png": png(rows(GREEN))})
+            time.sleep(0.1)
+        self.command("update", "photos")
+        self.assertEqual(self.paths("duplicates"), {"a.png", "b.png"})
+        self.assertEqual(self.paths("duplicates", "--rest"), set())
 
     def test_the_difference_between_two_kept_copies_is_named(self):
         self.add({name: with_exif(SAMPLES[0], datetime.datetime(2024, 5, day, 12), PHONE, None) for name, day in (("a.jpg", 1), ("b.jpg", 2))})

@@ -348,16 +348,19 @@ static enum ica_status date_after_file(void *context, const struct ica_collectio
     return ICA_OK;
 }
 
-/* Decisions are dated to the second, and a file that was modified in the second of its cull or
- * later is not moved away. So a cull of a file from this very second is dated to the next. */
+/* Decisions are dated to the second, and a file from the second of its cull or later counts as
+ * modified since. So a cull that names a file from this very second is dated to the next. */
 static enum ica_status date_cull(struct edit_builder *builder,
                                  struct ica_collection_queries *queries, struct ica_error *err)
 {
-    const struct ica_image_query query = {
-        .filter = {.numbers = builder->images.items, .n_numbers = builder->images.n},
-        .limit = SIZE_MAX};
+    const int64_t *lists[] = {builder->images.items, builder->instead};
+    enum ica_status status = ICA_OK;
     builder->is_postdated = false;
-    enum ica_status status = queries->ops->images(queries, &query, date_after_file, builder, err);
+    for (size_t i = 0; i < ICA_ARRAY_LEN(lists) && !status; i++) {
+        const struct ica_image_query query = {
+            .filter = {.numbers = lists[i], .n_numbers = builder->images.n}, .limit = SIZE_MAX};
+        status = queries->ops->images(queries, &query, date_after_file, builder, err);
+    }
     builder->decision.decided_s += builder->is_postdated;
     return status;
 }

@@ -22,7 +22,7 @@ static const char *const reasons[ICA_COPY_SPARE + 1] = {
     [ICA_COPY_IN_LIBRARY] = "in another program's library",
     [ICA_COPY_IN_ALBUM] = "in an album, or copied into one",
     [ICA_COPY_CHANGED] = "missing or changed since the last update",
-    [ICA_COPY_UNCONFIRMED] = "a copy that you chose is missing, changed or a link",
+    [ICA_COPY_UNCONFIRMED] = "a copy has changed since you chose, or yours is missing or a link",
 };
 
 /* In the order of the bits of enum ica_copy_difference. */

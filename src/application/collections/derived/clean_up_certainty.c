@@ -328,7 +328,16 @@ enum ica_status ica_clean_up_keep_uncertain(
             bool stays = ica_question_file_goes(file)
                              ? !file->is_certain
                              : ica_clean_up_is_refuted(&rechecked, file->image);
-            if (stays && made->fates[row].verdict == ICA_COPY_SPARE) {
+            if (made->fates[row].verdict != ICA_COPY_SPARE) {
+                continue;
+            }
+            size_t keeper =
+                (size_t)(made->images[made->fates[row].instead] - snapshot->images->items);
+            if (!ica_question_file_goes(file) &&
+                ica_clean_up_is_outdated(snapshot, file->image, keeper)) {
+                made->fates[row].verdict = ICA_COPY_UNCONFIRMED;
+                made->result.images[row].copy.unseen |= ICA_UNSEEN_MORE;
+            } else if (stays) {
                 made->fates[row].verdict = ica_clean_up_affects_album(&plan, set, file)
                                                ? ICA_COPY_IN_ALBUM
                                                : ICA_COPY_UNIQUE;

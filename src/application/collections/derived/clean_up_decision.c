@@ -124,16 +124,60 @@ enum ica_status ica_clean_up_accept(const struct ica_clean_up *plan, unsigned wh
     return status;
 }
 
+/* The decision that set the image aside, or else chose `keeper` instead of it; NULL if none did. */
+static const struct ica_decision *find_choice(const struct ica_snapshot *snapshot, size_t image,
+                                              size_t keeper)
+{
+    const struct ica_cull_mark *mark = &snapshot->marks[image];
+    for (size_t d = snapshot->decisions->n; d-- > 0;) {
+        const struct ica_decision *decision = &snapshot->decisions->items[d];
+        if (mark->is_aside ? decision->number == mark->decision
+                           : decision->kind == ICA_DECISION_KEEP && !decision->is_undone &&
+                                 keeper != ICA_NO_KEEPER &&
+                                 ica_decision_names(decision, snapshot->images->numbers[keeper])) {
+            return decision;
+        }
+    }
+    return NULL;
+}
+
+static bool was_suggested(const struct ica_decision *choice)
+{
+    return strcmp(choice->text, ICA_ACCEPTED) == 0 ||
+           strcmp(choice->text, ICA_ACCEPTED_UNCHECKED) == 0;
+}
+
 /* An image keeps its number when its file is edited or damaged, and an update records the new
- * hash. So hashes do not show what has happened since the decision. */
+ * hash. So hashes do not show what has happened since a decision. A future time is ignored. */
+static bool is_modified_since(const struct ica_collection_image *image, int64_t since_s)
+{
+    int64_t modified_s = image->mtime_ns / NS_PER_S;
+    return modified_s >= since_s && modified_s <= time(NULL);
+}
+
+bool ica_clean_up_is_outdated(const struct ica_snapshot *snapshot, size_t image, size_t keeper)
+{
+    const struct ica_collection_image *to_remove = &snapshot->images->items[image];
+    const struct ica_collection_image *to_keep = &snapshot->images->items[keeper];
+    const struct ica_decision *choice = strcmp(to_remove->sha256, to_keep->sha256) != 0
+                                            ? find_choice(snapshot, image, keeper)
+                                            : NULL;
+    if (!choice) {
+        return false;
+    }
+    /* A `keep` does not list the other copies, so it may share its second with their arrival. */
+    int64_t since_s = choice->decided_s + (choice->kind == ICA_DECISION_KEEP);
+    return is_modified_since(to_remove, since_s) ||
+           (was_suggested(choice) && is_modified_since(to_keep, since_s));
+}
+
 enum ica_status ica_clean_up_check_removal(const struct ica_clean_up *rechecked, size_t image,
                                            size_t *keeper, struct ica_error *err)
 {
     const struct ica_snapshot *snapshot = rechecked->snapshot;
     const struct ica_snapshot_images *images = snapshot->images;
     const struct ica_collection_image *to_remove = &images->items[image];
-    int64_t modified_s = to_remove->mtime_ns / NS_PER_S; /* a time in the future is ignored */
-    if (modified_s >= snapshot->marks[image].decided_s && modified_s <= time(NULL)) {
+    if (is_modified_since(to_remove, snapshot->marks[image].decided_s)) {
         return ica_error_set(err, ICA_ECONFLICT, "It was modified after it was set aside.");
     }
     if (!ica_cull_find_keeper(snapshot->marks, images->numbers, images->n, image, keeper)) {
@@ -151,17 +195,24 @@ enum ica_status ica_clean_up_check_removal(const struct ica_clean_up *rechecked,
     if (album) {
         return ica_error_set(err, ICA_ECONFLICT, "It is in the album \"%s\".", album->name);
     }
+    if (to_keep &&
+        (to_keep->problem || (to_keep->info.incomplete && !to_remove->info.incomplete))) {
+        return ica_error_set(err, ICA_ECONFLICT, "%.300s, which is kept in its place, is damaged.",
+                             to_keep->path);
+    }
+    if (to_keep && ica_clean_up_is_outdated(snapshot, image, *keeper)) {
+        return ica_error_set(err, ICA_ECONFLICT,
+                             "%.300s, which is kept in its place, has been modified since. Decide "
+                             "again under \"Review\" on the web page.",
+                             to_keep->path);
+    }
     if (ica_clean_up_is_refuted(rechecked, image)) {
         return ica_error_set(
             err, ICA_ECONFLICT,
             "An earlier version set it aside, but it belongs to an album or differs from the photo "
             "that is kept. Decide again under \"Review\" on the web page.");
     }
-    return to_keep &&
-                   (to_keep->problem || (to_keep->info.incomplete && !to_remove->info.incomplete))
-               ? ica_error_set(err, ICA_ECONFLICT,
-                               "%.300s, which is kept in its place, is damaged.", to_keep->path)
-               : ICA_OK;
+    return ICA_OK;
 }
 
 /* A user may give up a marked photo knowingly. But none is ever suggested, so any mark on an
@@ -169,17 +220,9 @@ enum ica_status ica_clean_up_check_removal(const struct ica_clean_up *rechecked,
 int64_t ica_clean_up_marks_known_until_ns(const struct ica_snapshot *snapshot, size_t image,
                                           size_t keeper)
 {
-    const struct ica_cull_mark *mark = &snapshot->marks[image];
-    for (size_t d = snapshot->decisions->n; d-- > 0;) {
-        const struct ica_decision *decision = &snapshot->decisions->items[d];
-        if (mark->is_aside ? decision->number == mark->decision
-                           : decision->kind == ICA_DECISION_KEEP && !decision->is_undone &&
-                                 keeper != ICA_NO_KEEPER &&
-                                 ica_decision_names(decision, snapshot->images->numbers[keeper])) {
-            bool was_suggested = strcmp(decision->text, ICA_ACCEPTED) == 0 ||
-                                 strcmp(decision->text, ICA_ACCEPTED_UNCHECKED) == 0;
-            return was_suggested ? 0 : (decision->decided_s + 1) * NS_PER_S;
-        }
+    const struct ica_decision *choice = find_choice(snapshot, image, keeper);
+    if (!choice) {
+        return INT64_MAX;
     }
-    return INT64_MAX;
+    return was_suggested(choice) ? 0 : (choice->decided_s + 1) * NS_PER_S;
 }
