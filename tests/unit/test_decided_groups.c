@@ -174,6 +174,24 @@ static void test_names_follow_their_images(void **state)
     ica_decided_groups_clear(&grown);
 }
 
+static void test_a_name_outlives_some_of_its_images(void **state)
+{
+    (void)state;
+    /* Image 11 has been deleted, and images 2 and 3 have joined since the group was named. */
+    struct ica_decision name = {.number = 1, .kind = ICA_DECISION_NAME, ABOUT(0, 11, 1, 11)};
+    name.text = "Anna";
+    struct ica_decided_groups same = apply("aaabb", &name, 1);
+    assert_true(same.holds[0]);
+    ica_decided_groups_clear(&same);
+    struct ica_decided_groups swallowed = apply("aaaaa", &name, 1);
+    assert_false(swallowed.holds[0]);
+    ica_decided_groups_clear(&swallowed);
+    /* What is left of the group does not name another one. */
+    struct ica_decided_groups other = apply("dddbb", &name, 1);
+    assert_false(other.holds[0]);
+    ica_decided_groups_clear(&other);
+}
+
 static void test_order_cover_and_hidden(void **state)
 {
     (void)state;
@@ -296,6 +314,7 @@ int main(void)
         cmocka_unit_test(test_new_group_and_undo),
         cmocka_unit_test(test_taken_out_of_a_group),
         cmocka_unit_test(test_names_follow_their_images),
+        cmocka_unit_test(test_a_name_outlives_some_of_its_images),
         cmocka_unit_test(test_order_cover_and_hidden),
         cmocka_unit_test(test_themes_are_renamed_and_merged_in_order),
         cmocka_unit_test(test_a_moved_group_follows_its_images_and_later_renames),

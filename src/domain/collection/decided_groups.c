@@ -283,8 +283,9 @@ static struct ica_decided_group *find_target(struct fold *fold, const struct ica
     if (group.slot == NOWHERE || 2 * group.n_in_slot <= group.n_present) {
         return NULL;
     }
-    double shared =
-        (double)decision->group_size * (double)group.n_in_slot / (double)decision->n_witnesses;
+    /* Deleted witnesses do not count against the group that they were in. */
+    size_t n_sampled = group.slot == slot ? group.n_present : decision->n_witnesses;
+    double shared = (double)decision->group_size * (double)group.n_in_slot / (double)n_sampled;
     return 2 * shared >= (double)fold->sizes[group.slot] ? &fold->items[group.slot] : NULL;
 }
 
