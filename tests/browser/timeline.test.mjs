@@ -63,6 +63,7 @@ pageTest("photos are shown by date, and the scrubber jumps", at("timeline"), {},
   await page.reload();
   await waitForMonth(page, "September 2024");
   await page.setViewportSize({ width: width + 200, height: 600 });
+  await new Client(page).nextFrame(); // the view restores its position in the frame after a resize
   await waitForMonth(page, "September 2024");
 
   await scrubberAt(page, "September 2024").press("End");
