@@ -25,5 +25,7 @@ ica_test(analyze/c TIMEOUT 3600 COMMAND ${ICA_PYTHON} ${style}/analyze.py --buil
 ica_test(style/checks IN release LABELS quick COMMAND ${ICA_PYTHON} ${style}/test_checks.py -v)
 
 ica_test(runner/summary IN release LABELS quick COMMAND ${ICA_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/runner/test_summary.py -v)
-ica_test(runner/sanitized IN asan tsan ENVIRONMENT CC=${CMAKE_C_COMPILER}
-  COMMAND ${ICA_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/runner/test_sanitized.py -v)
+if(ICA_SANITIZE)
+  ica_test(runner/sanitized IN asan tsan ENVIRONMENT CC=${CMAKE_C_COMPILER}
+    COMMAND ${ICA_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/runner/test_sanitized.py -v)
+endif()
