@@ -11,12 +11,13 @@ import pwd
 import secrets
 import shutil
 import signal
-import socket
 import subprocess
 import sys
 import tempfile
 import time
 import unittest
+
+from ports import ReservedPorts
 
 CONDA = pathlib.Path(__file__).resolve().parents[2] / "deps/servers/bin"  # tools/setup.sh test all
 PATIENCE_S = 120
@@ -52,9 +53,8 @@ class Postgres:
         self.password = secrets.token_hex(12)
         self.process = None
         self.numbers = itertools.count(1)
-        with socket.socket() as probe:
-            probe.bind(("127.0.0.1", 0))
-            self.port = probe.getsockname()[1]
+        self.reserved = ReservedPorts()
+        self.port = self.reserved.take()
         self.settings = {**SETTINGS, "port": self.port, **settings}
         self.url = self.url_of("postgres")
         self.as_owner = {"cwd": self.folder, "env": {"LC_ALL": "C"}, "stdin": subprocess.DEVNULL}
@@ -158,6 +158,7 @@ class Postgres:
 
     def close(self):
         self.stop(signal.SIGQUIT)
+        self.reserved.close()
         shutil.rmtree(self.folder)
 
 

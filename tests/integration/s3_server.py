@@ -5,17 +5,17 @@
 As a program it runs a command against such a server: s3_server.py COMMAND...
 The command gets the AWS_* variables, and the bucket's URL in ICA_TEST_S3."""
 
-import contextlib
 import os
 import pathlib
 import re
 import shutil
-import socket
 import subprocess
 import sys
 import tempfile
 import time
 import unittest
+
+from ports import ReservedPorts
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 START_TIMEOUT_S = 180
@@ -36,19 +36,14 @@ def find_weed():
     return weed
 
 
-def free_ports(n):
-    with contextlib.ExitStack() as stack:
-        return [stack.enter_context(socket.create_server(("127.0.0.1", 0))).getsockname()[1]
-                for _ in range(n)]
-
-
 class S3Server:
     """Use as a context. `environment` has the variables for its clients, `url` is its bucket."""
 
     def __init__(self):
         self.weed = find_weed()
         self.folder = pathlib.Path(tempfile.mkdtemp(prefix="ica-s3-"))
-        self.ports = free_ports(8)
+        self.reserved = ReservedPorts()
+        self.ports = [self.reserved.take() for _ in range(8)]
         self.endpoint = f"http://127.0.0.1:{self.ports[0]}"
         self.url = f"s3://{BUCKET}"
         self.environment = {
@@ -90,6 +85,7 @@ class S3Server:
         for port in self.ports:
             for path in pathlib.Path("/tmp").glob(f"seaweedfs-*-{port}.sock"):
                 path.unlink(missing_ok=True)
+        self.reserved.close()
 
     def __enter__(self):
         return self

@@ -18,6 +18,7 @@ import threading
 import time
 import unittest
 
+from ports import ReservedPorts
 from server import SMALL_MODEL, hierarchy_without_order
 
 PROGRAM = os.environ.get("ICA_TEST_PROGRAM", "")
@@ -583,7 +584,8 @@ class CliTest(unittest.TestCase):
             well = run("health", "--listen", "0.0.0.0", "--port", port)
             unwell = run("health", "--port", port, http_proxy="http://127.0.0.1:1")
             server.shutdown()
-        gone = run("health", "--port", port)
+        with ReservedPorts() as reserved:
+            gone = run("health", "--port", str(reserved.take()))
         self.assertEqual(answers, ["/health", "/health"])
         self.assertEqual((well.returncode, well.stdout.count(b"\n")), (OK, 1), well.stderr)
         self.assertEqual(unwell.returncode, BUSY)

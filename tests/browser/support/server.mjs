@@ -4,6 +4,7 @@
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { mkdtempSync, rmSync } from "node:fs";
+import { connect, createServer } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { createInterface } from "node:readline";
@@ -18,12 +19,27 @@ process.on("exit", () => {
   rmSync(kept, { recursive: true, force: true });
 });
 
+/**
+ * A loopback port that no other process gets from the system while this one runs, so that a server can start on it
+ * again. Node.js cannot bind without listening, so one end of an idle connection holds it.
+ */
+async function reservePort() {
+  const listener = createServer().listen(0, "127.0.0.1");
+  await once(listener, "listening");
+  const { port } = listener.address();
+  connect(port, "127.0.0.1").unref();
+  const [holder] = await once(listener, "connection");
+  holder.unref();
+  listener.close();
+  return port;
+}
+
 export class Server {
   #flags;
   #process = null;
   #log = "";
   #onResume = () => {};
-  port = 0; // 0: a free one; kept when started again, so that the page finds it
+  port = 0; // 0: a reserved one; kept when started again, so that the page finds it
   webPort = 0;
   environment = {};
 
@@ -39,6 +55,8 @@ export class Server {
   }
 
   async start() {
+    this.port ||= await reservePort();
+    this.webPort ||= await reservePort();
     const child = spawn(PROGRAM,
       ["serve", "--port", this.port, "--web-port", this.webPort, "--collections", kept, ...this.#flags].map(String),
       { stdio: ["ignore", "pipe", "pipe"], env: { ...process.env, ...this.environment } });
