@@ -112,14 +112,18 @@ failureTest("a server that dies while it looks at the images", NETWORK, async (c
   await assertRecovers(client, page, "connection");
 });
 
-failureTest("a server that is shutting down finishes the request", { tolerate: /ERR_.*v1\/models$/ }, async (client) => {
+failureTest("a server that is shutting down finishes the request", { tolerate: /ERR_.*v1\/models$/ }, async (client, page) => {
   proxy.fault = { pauseServerAt: /"embedded":/ };
   await client.start();
   await client.waitForStage("embedding");
+  const protocol = await page.context().newCDPSession(page); // a browser may empty its cache at any time
+  await protocol.send("Network.enable");
+  await protocol.send("Network.setCacheDisabled", { cacheDisabled: true });
   const status = server.stop();
   try {
     await client.waitForResults();
     assert.equal(await status, 0);
+    await eventually(async () => assert.ok(await page.locator(".result-head img").evaluate((logo) => logo.naturalWidth > 0)));
   } finally {
     await status;
     await server.start();

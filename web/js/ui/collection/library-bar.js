@@ -10,6 +10,9 @@ const TABS = /** @type {const} */ ([["photos", "image"], ["groups", "alike"], ["
 
 const logo = () => element("img", { src: "icon.svg", alt: "", width: 32, height: 32 });
 
+// Loaded before the first result comes, which must be complete even if its server has just shut down.
+const resultLogo = logo();
+
 /** @param {() => void} open */
 export const settingsButton = (open) => button("icon-button", icon("gear"), open, { "aria-label": t("settings.title"), title: t("settings.title") });
 
@@ -42,7 +45,7 @@ export class LibraryBar {
  * @param {{restart: () => void, download: () => void, keep: (() => void)|null, settings: () => void}} acts keep: null without collections
  */
 export const resultBar = (title, { restart, download, keep, settings }) => element("div", { className: "kept-head result-head" },
-  button("icon-button", logo(), restart, { "aria-label": t("wall.newProcess"), title: t("wall.newProcess") }), title,
+  button("icon-button", resultLogo, restart, { "aria-label": t("wall.newProcess"), title: t("wall.newProcess") }), title,
   element("div", { className: "result-actions" },
     button("button primary", [icon("download", 18), t("export.download")], download),
     keep && button("button", [icon("search", 18), t("kept.keepThis")], keep)),
