@@ -34,6 +34,7 @@ struct ica_option {
     enum ica_option_type type;
     size_t offset;        /* offsetof() the member that the option sets */
     unsigned commands;    /* CLI options: a bit for each command that accepts it */
+    bool flag_only;       /* CLI options: the environment and the config file cannot set it */
     unsigned strategies;  /* clustering options: a bit for each strategy that uses it; 0: all */
     const char *group;    /* heading in lists */
     const char *argument; /* "N", "DIR"; NULL for a flag */

@@ -27,7 +27,7 @@ static const char of_engines_and_vectors[] = "threads";
 /* Options that only make sense on the command line. */
 static const char of_nobody[] =
     "format gallery copy-to link-to quiet config version help "
-    "collections blobs grouping server key-file move-to move-back dry-run";
+    "collections blobs grouping server key-file move-to move-back move-catalogued dry-run";
 
 static bool is_grouping_option(const struct ica_option *option)
 {

@@ -41,6 +41,9 @@ static enum ica_status take(struct reading *reading, const struct ica_option *op
                             const char *value, enum source source, const char *origin,
                             struct ica_error *err)
 {
+    if (option->flag_only && (source == SOURCE_ENVIRONMENT || source == SOURCE_FILE)) {
+        return ICA_OK;
+    }
     uint8_t *known = &reading->sources[option->offset];
     bool store = source >= *known;
     if (store) {

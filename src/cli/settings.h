@@ -121,6 +121,7 @@ struct ica_settings {
     const char *accept;      /* the sections whose clean-up suggestions are taken; "": none */
     const char *move_to;     /* the folder that sorted or set-aside photos move to; "": none */
     const char *move_back;   /* folder to restore moved photos from; "": none */
+    bool move_catalogued;    /* moves also take the photos that a catalogue refers to */
     const char *path_column; /* column of an imported list; "": try the usual titles */
     const char *label_column;
     bool share_collections; /* open them to everyone who can reach the server */

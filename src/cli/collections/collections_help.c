@@ -137,7 +137,7 @@ const struct ica_command_info ica_collections_subcommands[] = {
                  "  image-cluster-ai collections duplicates family --move-rest ~/duplicates\n"
                  "  image-cluster-ai collections duplicates family --move-back ~/duplicates\n",
      .options = {{.name = "rest"}, {.name = "move-rest"}, {.name = "move-back"},
-                 {.name = "include-albums"},
+                 {.name = "include-albums"}, {.name = "move-catalogued"},
                  {.name = "format", .help = "output format: table, json or csv"}}},
 
     {.name = "bursts", .summary = "list bursts and the best shot of each",
@@ -158,6 +158,7 @@ const struct ica_command_info ica_collections_subcommands[] = {
                  "  image-cluster-ai collections clean-up family --move-to ~/set-aside\n"
                  "  image-cluster-ai collections clean-up family --move-back ~/set-aside\n",
      .options = {{.name = "accept"}, {.name = "move-to"}, {.name = "move-back"},
+                 {.name = "move-catalogued"},
                  {.name = "format", .help = "output format: table, json or csv"}}},
 
     {.name = "issues", .summary = "list blurred, dark, blank and foreign images",
