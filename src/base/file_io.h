@@ -33,6 +33,10 @@ void ica_file_release(int fd);
 enum ica_status ica_file_read(const char *path, struct ica_buffer *out,
                               struct ica_error *err) ICA_MUST_CHECK;
 
+/* Append what is left to read of an open file, within the maximum of `out`. */
+enum ica_status ica_file_read_rest(int fd, struct ica_buffer *out,
+                                   struct ica_error *err) ICA_MUST_CHECK;
+
 /* Append at most `size` bytes of the file's beginning, within the maximum of `out`. */
 enum ica_status ica_file_read_head(const char *path, size_t size, struct ica_buffer *out,
                                    struct ica_error *err) ICA_MUST_CHECK;

@@ -22,6 +22,19 @@ size_t ica_path_length(const char *folder)
     return length;
 }
 
+size_t ica_path_folder_length(const char *path)
+{
+    return (size_t)(ica_path_name(path) - path);
+}
+
+int ica_path_compare_folders(const char *a, const char *b)
+{
+    size_t n_a = ica_path_folder_length(a);
+    size_t n_b = ica_path_folder_length(b);
+    int order = memcmp(a, b, ica_size_min(n_a, n_b));
+    return order ? order : ICA_ORDER(n_a, n_b);
+}
+
 char *ica_path_below(const char *folder, const char *name)
 {
     size_t length = ica_path_length(folder);
@@ -36,8 +49,8 @@ char *ica_path_below(const char *folder, const char *name)
     return path;
 }
 
-static enum ica_status append(struct ica_folder_entries *entries, const char *name,
-                              struct ica_error *err)
+enum ica_status ica_folder_entries_add(struct ica_folder_entries *entries, const char *name,
+                                       struct ica_error *err)
 {
     char *copy = ica_text_copy(name);
     if (!copy || !ICA_RESERVE(entries->names, entries->capacity, entries->n + 1)) {
@@ -64,7 +77,7 @@ enum ica_status ica_folder_entries_read(struct ica_folder_entries *entries, cons
         if (!ica_monitor_step(monitor, ICA_STAGE_FINDING, n_found, 0)) {
             status = ica_error_set(err, ICA_ECANCELLED, "The operation was cancelled.");
         } else if (strcmp(entry->d_name, ".") != 0 && strcmp(entry->d_name, "..") != 0) {
-            status = append(entries, entry->d_name, err);
+            status = ica_folder_entries_add(entries, entry->d_name, err);
         }
         errno = 0;
     }

@@ -13,6 +13,12 @@
 /* The length of `folder` without trailing slashes. */
 size_t ica_path_length(const char *folder);
 
+/* The bytes of `path` before its file's name, with the slash. */
+size_t ica_path_folder_length(const char *path);
+
+/* Compare the folders of two files, as they are spelt, like strcmp(). */
+int ica_path_compare_folders(const char *a, const char *b);
+
 /* "folder/name", or "name" below "" and "/name" below "/". Owned; NULL when memory is short. */
 char *ica_path_below(const char *folder, const char *name);
 
@@ -31,6 +37,10 @@ struct ica_folder_entries {
 enum ica_status ica_folder_entries_read(struct ica_folder_entries *entries, const char *path,
                                         const struct ica_monitor *monitor, size_t n_found,
                                         struct ica_error *err) ICA_MUST_CHECK;
+
+/* Append a copy of `name`, without sorting. Fails with ICA_ENOMEM. */
+enum ica_status ica_folder_entries_add(struct ica_folder_entries *entries, const char *name,
+                                       struct ica_error *err) ICA_MUST_CHECK;
 
 /* Free everything and return to all zero. */
 void ica_folder_entries_clear(struct ica_folder_entries *entries);

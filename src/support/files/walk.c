@@ -76,7 +76,8 @@ struct walk {
     const struct ica_walk_options *options;
     struct ica_inode_set entered;
     struct ica_inode_set files;
-    size_t root; /* bytes of the folder that was given */
+    size_t root;     /* bytes of the folder that was given */
+    bool is_at_link; /* the entry at hand is a symbolic link */
     struct ica_found_list *list;
     struct ica_error *err;
 };
@@ -103,7 +104,11 @@ static enum ica_status append(struct walk *walk, char *path, bool named, const s
                               const struct ica_error *failure)
 {
     struct ica_found_list *list = walk->list;
-    struct ica_found found = {.path = path, .named = named, .is_given = walk->root == 0};
+    struct ica_found found = {.path = path,
+                              .named = named,
+                              .is_given = walk->root == 0,
+                              .is_link = walk->is_at_link,
+                              .input_length = walk->root};
     if (facts) {
         found.size_bytes = (uint64_t)facts->st_size;
         found.mtime_ns = nanoseconds(&facts->st_mtim);
@@ -209,7 +214,14 @@ static enum ica_status walk_deeper(struct walk *walk, const char *folder, const 
     if (!status && !again && walk->options->skips_sorted && ica_is_sorted_folder(folder)) {
         return leave_out(walk, folder, &walk->list->n_sorted, &walk->list->sorted);
     }
-    return status || again ? status : walk_folder(walk, folder);
+    if (status || again) {
+        return status;
+    }
+    size_t n_before = walk->list->n_items;
+    status = walk_folder(walk, folder);
+    return !status && walk->options->lists_empty_folders && walk->list->n_items == n_before
+               ? ica_folder_entries_add(&walk->list->empty_folders, folder, walk->err)
+               : status;
 }
 
 static bool is_excluded(struct walk *walk, const char *path, bool is_folder)
@@ -243,6 +255,7 @@ static enum ica_status walk_entry(struct walk *walk, const char *path, const cha
     }
     int failure = lstat(path, &facts) ? errno : 0;
     bool linked = !failure && S_ISLNK(facts.st_mode);
+    walk->is_at_link = linked;
     if (linked && stat(path, &facts)) {
         failure = errno;
     }
@@ -294,6 +307,7 @@ static enum ica_status walk_given(struct walk *walk, const char *path)
     struct stat facts;
     int failure = stat(path, &facts) ? errno : 0;
     walk->root = 0;
+    walk->is_at_link = ica_path_is_link(path);
     if (is_excluded(walk, path, !failure && S_ISDIR(facts.st_mode))) {
         return ICA_OK;
     }
@@ -415,5 +429,6 @@ void ica_found_list_clear(struct ica_found_list *list)
     free(list->items);
     free(list->left_out);
     free(list->sorted);
+    ica_folder_entries_clear(&list->empty_folders);
     *list = (struct ica_found_list){0};
 }

@@ -10,13 +10,16 @@
 #include "base/error.h"
 #include "base/parallel.h"
 #include "base/path_pattern.h"
+#include "support/files/folders.h"
 
 struct ica_found {
-    char *path;      /* owned; as given, or the given folder plus the relative path */
-    bool named;      /* given explicitly or named like an image, so failures are reported */
-    bool is_given;   /* it is one of the paths, not only in a folder among them */
-    bool is_video;   /* named like a video, and not the moving part of a photo in the list */
-    bool is_ignored; /* a video's THM file, or a file that only shares a suffix with videos */
+    char *path;          /* owned; as given, or the given folder plus the relative path */
+    bool named;          /* given explicitly or named like an image, so failures are reported */
+    bool is_given;       /* it is one of the paths, not only in a folder among them */
+    bool is_video;       /* named like a video, and not the moving part of a photo in the list */
+    bool is_ignored;     /* a video's THM file, or a file that only shares a suffix with videos */
+    bool is_link;        /* a symbolic link; the facts below are those of its target */
+    size_t input_length; /* bytes of the given folder that `path` begins with; 0 if `is_given` */
     struct ica_error *failure; /* owned; why it cannot be read, or NULL */
     uint64_t size_bytes;
     int64_t mtime_ns; /* since the epoch; out-of-range times are clamped */
@@ -36,7 +39,8 @@ struct ica_found_list {
     char *left_out;    /* owned; the first folder counted in `n_left_out` */
     size_t n_sorted;   /* folders left out by `skips_sorted` */
     char *sorted;      /* owned; the first of them */
-    size_t n_excluded; /* files and folders that match `excluded` */
+    struct ica_folder_entries empty_folders; /* paths; only with `lists_empty_folders` */
+    size_t n_excluded;                       /* files and folders that match `excluded` */
 };
 
 struct ica_walk_options {
@@ -44,8 +48,9 @@ struct ica_walk_options {
     bool once;        /* a file with several names, or links to it, is listed by one of them */
     size_t max_files; /* limit on the list, including non-images */
     const struct ica_path_patterns *excluded; /* may be NULL */
-    const char *target; /* output folder, which is not entered; NULL or "": none */
-    bool skips_sorted;  /* earlier output is not entered either, unless it is given */
+    const char *target;       /* output folder, which is not entered; NULL or "": none */
+    bool skips_sorted;        /* earlier output is not entered either, unless it is given */
+    bool lists_empty_folders; /* the subfolders in and below which no file is found */
     const struct ica_monitor *monitor;
 };
 
