@@ -55,6 +55,13 @@ struct ica_feature_cache_ops {
     void (*keep_vector)(struct ica_feature_cache *self, const struct ica_feature_key *key, size_t n,
                         const float vector[]);
 
+    /* False, with `out` unchanged, unless there is such a hash of a file. */
+    bool (*find_hash)(struct ica_feature_cache *self, const struct ica_feature_key *key,
+                      char out[ICA_SHA256_TEXT_SIZE]);
+
+    void (*keep_hash)(struct ica_feature_cache *self, const struct ica_feature_key *key,
+                      const char sha256[ICA_SHA256_TEXT_SIZE]);
+
     /* Make the entries stored so far visible to lookups, including those of other processes. */
     void (*flush)(struct ica_feature_cache *self);
 

@@ -175,18 +175,30 @@ static bool find_facts(struct ica_feature_cache *self, const struct ica_feature_
     return found;
 }
 
-static bool find_vector(struct ica_feature_cache *self, const struct ica_feature_key *key, size_t n,
-                        float out[])
+static bool find_bytes(struct ica_feature_cache *self, const struct ica_feature_key *key,
+                       size_t wanted_size, void *out)
 {
     struct feature_cache *cache = (struct feature_cache *)self;
     size_t size = 0;
     const uint8_t *bytes = begin_lookup(cache, key, false, &size);
-    bool found = bytes && size == n * sizeof *out;
+    bool found = bytes && size == wanted_size;
     if (found) {
         memcpy(out, bytes, size);
     }
     end_lookup(cache);
     return found;
+}
+
+static bool find_vector(struct ica_feature_cache *self, const struct ica_feature_key *key, size_t n,
+                        float out[])
+{
+    return find_bytes(self, key, n * sizeof *out, out);
+}
+
+static bool find_hash(struct ica_feature_cache *self, const struct ica_feature_key *key,
+                      char out[ICA_SHA256_TEXT_SIZE])
+{
+    return find_bytes(self, key, ICA_SHA256_TEXT_SIZE, out);
 }
 
 static bool read_miniature(const struct ica_miniature_source *self, uint64_t place,
@@ -327,15 +339,26 @@ static void keep_facts(struct ica_feature_cache *self, const struct ica_feature_
     }
 }
 
+static void keep_bytes(struct ica_feature_cache *self, const struct ica_feature_key *key,
+                       size_t size, const void *bytes)
+{
+    const struct row row = {.key = *key, .content = malloc(size), .size = size};
+    if (row.content) {
+        memcpy(row.content, bytes, size);
+        insert((struct feature_cache *)self, row);
+    }
+}
+
 static void keep_vector(struct ica_feature_cache *self, const struct ica_feature_key *key, size_t n,
                         const float vector[])
 {
-    size_t size = n * sizeof *vector;
-    const struct row row = {.key = *key, .content = malloc(size), .size = size};
-    if (row.content) {
-        memcpy(row.content, vector, size);
-        insert((struct feature_cache *)self, row);
-    }
+    keep_bytes(self, key, n * sizeof *vector, vector);
+}
+
+static void keep_hash(struct ica_feature_cache *self, const struct ica_feature_key *key,
+                      const char sha256[ICA_SHA256_TEXT_SIZE])
+{
+    keep_bytes(self, key, ICA_SHA256_TEXT_SIZE, sha256);
 }
 
 static void flush(struct ica_feature_cache *self)
@@ -430,6 +453,8 @@ static const struct ica_feature_cache_ops ops = {.find_facts = find_facts,
                                                  .keep_facts = keep_facts,
                                                  .find_vector = find_vector,
                                                  .keep_vector = keep_vector,
+                                                 .find_hash = find_hash,
+                                                 .keep_hash = keep_hash,
                                                  .flush = flush,
                                                  .destroy = destroy};
 
