@@ -17,6 +17,7 @@
 #include "cli/progress.h"
 #include "cli/sorting/moving.h"
 #include "cli/sorting/sorted_target.h"
+#include "cli/sorting/staying_inputs.h"
 #include "exports/copy_inspection.h"
 #include "exports/sidecars.h"
 
@@ -168,6 +169,9 @@ static enum ica_status prepare(struct job *job, struct ica_program *program,
 {
     enum ica_status status =
         ica_feed_find(&job->feed, settings, settings->paths, settings->n_paths, err);
+    if (!status && *job->target.path) {
+        status = ica_staying_inputs_skip(&job->feed.found, settings, err);
+    }
     if (!status) {
         status = open_engine(job, program, settings, err);
         job->engine.has_siglip_stage = true;
@@ -205,6 +209,7 @@ static enum ica_status deliver(struct job *job, const struct ica_output *output,
         .by_theme = settings->theme_folders};
     status = ica_output_write(output, &job->result, &sources, &job->progress, err);
     if (status != ICA_ECANCELLED && !settings->quiet) {
+        ica_sorted_target_tell(&job->target);
         ica_output_warn(output, &job->result, job->feed.found.n_repeated);
     }
     return status;
@@ -234,7 +239,7 @@ static enum ica_status cluster(struct ica_program *program, const struct ica_set
         if (!settings->quiet) { /* an inbox that was emptied is no fault */
             ica_complain("no images found, so nothing was moved");
         }
-        status = ICA_OK;
+        status = ica_output_write_nothing(&output, err);
     } else if (!status && !job.is_by_person && !*settings->like && !settings->dry_run) {
         program->hint(program, settings);
     }
@@ -258,5 +263,10 @@ enum ica_status ica_command_cluster(struct ica_program *program,
     }
     status = ica_moving_resume(settings, &has_resumed, err);
     bool is_done = has_resumed && settings->grouping.clustering.strategy == ICA_STRATEGY_EVENTS;
-    return status || is_done ? status : cluster(program, settings, err);
+    if (status || !is_done) {
+        return status ? status : cluster(program, settings, err);
+    }
+    struct ica_output output;
+    status = ica_output_prepare(&output, program->reports, settings, true, err);
+    return status ? status : ica_output_write_nothing(&output, err);
 }

@@ -17,6 +17,7 @@
 #include "cli/sorting/moving.h"
 #include "cli/table.h"
 #include "exports/copy_inspection.h"
+#include "exports/moves/move_journal.h"
 #include "support/files/system_folder.h"
 
 #define TABLE            "table"
@@ -229,9 +230,19 @@ static void tell_annotations(const struct ica_folder_plan *plan)
 {
     size_t n = 0;
     for (size_t i = 0; i < plan->n_files; i++) {
-        n += !plan->files[i].upload && ica_has_annotation_files(plan->files[i].path, true);
+        n += !plan->files[i].upload && ica_leaves_annotation_files(plan->files[i].path);
     }
     ica_skipped_tell_annotations(n);
+}
+
+/* A journal that is there before the mark may be a stranger's, and the attribute would vouch for
+ * it.
+ */
+static void mark_target(const char *path)
+{
+    char journal[PATH_MAX];
+    (void)snprintf(journal, sizeof journal, "%s/" ICA_MOVE_JOURNAL_NAME, path);
+    (void)ica_sorted_folder_mark(path, !ica_path_exists(journal));
 }
 
 static enum ica_status fill(const struct ica_output *output, struct ica_folder_plan *plan,
@@ -254,12 +265,12 @@ static enum ica_status fill(const struct ica_output *output, struct ica_folder_p
     /* A first run of copies is marked last: until then, the same command resumes it. Without the
      * mark, a later run only asks for --like. */
     if (output->marks_target && (folders.moves || plan->sources.additions)) {
-        (void)ica_sorted_folder_mark(folders.path, true);
+        mark_target(folders.path);
     }
     enum ica_status status = folders.moves ? ica_moving_run(settings, plan, progress, err)
                                            : ica_folders_fill(&folders, plan, err);
     if (!status && output->marks_target) {
-        (void)ica_sorted_folder_mark(folders.path, true);
+        mark_target(folders.path);
     }
     return status;
 }
@@ -290,6 +301,18 @@ enum ica_status ica_output_write(const struct ica_output *output, const struct i
     ica_buffer_clear(&videos);
     ica_folder_plan_clear(&plan);
     return filled ? ica_error_set(err, filled, "%s", not_filled.text) : status;
+}
+
+enum ica_status ica_output_write_nothing(const struct ica_output *output, struct ica_error *err)
+{
+    const struct ica_settings *settings = output->settings;
+    if (settings->dry_run) {
+        return ica_file_rows_print(settings, json_array(), 0, err);
+    }
+    struct ica_result result = {.granularity = settings->grouping.clustering.granularity,
+                                .language = settings->grouping.language};
+    (void)snprintf(result.describer, sizeof result.describer, "%s", settings->grouping.describer);
+    return output->report ? print(output, &result, NULL, err) : ICA_OK;
 }
 
 /* Groups that were described by other means than those asked for, and why the first was. */

@@ -58,6 +58,10 @@ enum ica_status ica_output_write(const struct ica_output *output, const struct i
                                  struct ica_progress *progress,
                                  struct ica_error *err) ICA_MUST_CHECK;
 
+/* After a move that had nothing to group, print a result without images, unless that is a table. */
+enum ica_status ica_output_write_nothing(const struct ica_output *output,
+                                         struct ica_error *err) ICA_MUST_CHECK;
+
 /* Say on stderr which files could not be read, and how many were skipped. Videos that were
  * put into the folders of events do not count as skipped. */
 void ica_output_warn(const struct ica_output *output, const struct ica_result *result,

@@ -17,6 +17,7 @@
 #include <unistd.h>
 
 #include "base/file_io.h"
+#include "base/text.h"
 #include "cli/console.h"
 #include "cli/copies/copy_folder.h"
 #include "cli/copies/copy_report.h"
@@ -24,6 +25,7 @@
 #include "cli/output_file.h"
 #include "exports/confined_path.h"
 #include "exports/copy_file.h"
+#include "exports/moves/absent_disk.h"
 #include "exports/moves/folder_moves.h"
 #include "exports/moves/move_journal.h"
 #include "support/files/system_folder.h"
@@ -122,7 +124,9 @@ static enum ica_status make_target(const char *path, struct contents *contents,
                                    struct ica_error *err)
 {
     enum ica_status status = ica_output_check(path, ICA_OUTPUT_FOLDER, err);
+    status = status ? status : ica_disk_check(path, ICA_DISK_COPY_TARGET, err);
     if (!status) {
+        ica_disk_remember(path, ICA_DISK_COPY_TARGET);
         char copy[PATH_MAX];
         (void)snprintf(copy, sizeof copy, "%s", path);
         ica_file_make_folders(copy);
@@ -155,6 +159,14 @@ static bool is_unclustered_folder(int parent, const char *name)
     return strcmp(name, ICA_UNCLUSTERED_FOLDER) == 0;
 }
 
+static bool has_no_file(int parent, const char *name)
+{
+    struct stat facts;
+    struct contents contents;
+    return fstatat(parent, name, &facts, AT_SYMLINK_NOFOLLOW) == 0 && S_ISDIR(facts.st_mode) &&
+           !look_into(parent, name, has_no_file, &contents, NULL) && contents.is_grouped;
+}
+
 static bool holds_only(const char *path, bool (*is_such)(int parent, const char *name))
 {
     struct contents contents;
@@ -170,11 +182,14 @@ enum ica_target_state ica_target_state(const char *path)
     if (ica_is_sorted_folder(path)) {
         return ICA_TARGET_SORTED;
     }
-    return contents.is_unfinished ? ICA_TARGET_UNFINISHED
-           : contents.is_grouped &&
-                   (!holds_only(path, lacks_first_group) || holds_only(path, is_unclustered_folder))
-               ? ICA_TARGET_SORTED
-               : ICA_TARGET_OTHER;
+    if (contents.is_unfinished) {
+        return ICA_TARGET_UNFINISHED;
+    }
+    if (contents.is_grouped &&
+        (!holds_only(path, lacks_first_group) || holds_only(path, is_unclustered_folder))) {
+        return ICA_TARGET_SORTED;
+    }
+    return holds_only(path, has_no_file) ? ICA_TARGET_PREPARED : ICA_TARGET_OTHER;
 }
 
 enum ica_status ica_folders_prepare(const char *path, bool in_groups, struct ica_error *err)
@@ -325,6 +340,30 @@ static enum ica_status place_photo(struct filling *filling, struct ica_copy_fold
     return status;
 }
 
+/* Move an image of the target, and what belongs to it, into the folder that is called `shown`. */
+static enum ica_status gather_photo(struct filling *filling, struct ica_copy_folder *folder,
+                                    const char *shown, const char *path, struct ica_error *err)
+{
+    const struct ica_photo_set set = ica_related_files_of(filling->companions, path);
+    struct ica_photo_moves moves = {.monitor = &ica_interrupt_monitor};
+    struct ica_moved_shot shot = {.stamp = ica_file_stamp(path)};
+    struct ica_copy_names names;
+    struct ica_error failure = {0};
+    enum ica_status status = ica_copy_folder_name(folder, &set, &names, err);
+    for (size_t i = 0; i < set.n && !status; i++) {
+        char to[PATH_MAX + 3 * ICA_NAME_SIZE];
+        (void)snprintf(to, sizeof to, "%.*s/%s/%s", PATH_MAX - 1, filling->folders->path, shown,
+                       names.names[i]);
+        status = ica_shot_add(&shot, ica_text_copy(set.paths[i]), ica_text_copy(to), "", err);
+    }
+    if (!status && ica_shot_move(&moves, &shot, &failure)) {
+        status = fail_photo(filling, path, &failure, err);
+    }
+    filling->n_placed += moves.n_photos;
+    ica_shot_clear(&shot);
+    return status;
+}
+
 /* The names in an open folder that is being compared. */
 static enum ica_status count_names(struct filling *filling, const struct ica_copy_folder *folder,
                                    struct ica_error *err)
@@ -370,15 +409,18 @@ static enum ica_status open_subfolder(struct filling *filling, const struct subf
     return count_names(filling, &out->folder, err);
 }
 
-static enum ica_status place_in(struct filling *filling, struct subfolder *group, const char *path,
-                                const struct ica_upload *upload, struct ica_error *err)
+static enum ica_status place_in(struct filling *filling, struct subfolder *group,
+                                const struct ica_planned_file *file, struct ica_error *err)
 {
     if (group->is_absent || (filling->is_rehearsal && group->failure.status)) {
         return ICA_OK;
     }
-    return group->failure.status
-               ? fail_photo(filling, path, &group->failure, err)
-               : place_photo(filling, &group->folder, group->shown, path, upload, err);
+    if (group->failure.status) {
+        return fail_photo(filling, file->path, &group->failure, err);
+    }
+    return file->is_gathered
+               ? gather_photo(filling, &group->folder, group->shown, file->path, err)
+               : place_photo(filling, &group->folder, group->shown, file->path, file->upload, err);
 }
 
 static enum ica_status fill_group(struct filling *filling, const struct subfolder *theme,
@@ -386,11 +428,10 @@ static enum ica_status fill_group(struct filling *filling, const struct subfolde
 {
     struct subfolder group;
     enum ica_status status = open_subfolder(filling, theme, planned->name, &group, err);
-    group.folder.is_copy_of = is_adding(filling) ? ica_is_exact_copy_of : ica_is_copy_of;
     group.folder.n_numbered = filling->folders->numbered ? planned->n_files : 0;
     for (size_t i = 0; i < planned->n_files && !status; i++) {
         group.folder.position = i + 1;
-        status = place_in(filling, &group, planned->files[i].path, planned->files[i].upload, err);
+        status = place_in(filling, &group, &planned->files[i], err);
     }
     ica_copy_folder_close(&group.folder);
     return status;
@@ -426,9 +467,56 @@ static enum ica_status fill_root(struct filling *filling, struct ica_error *err)
     return status;
 }
 
+/* A copy has the date of its original, so a later date shows that the user has edited the copy. The
+ * target then lacks nothing new. */
+static enum ica_status report_other_version(struct filling *filling,
+                                            const struct ica_related_gap *gap,
+                                            struct ica_error *err)
+{
+    struct ica_error failure = {0};
+    if (ica_file_stamp(gap->target).mtime_ns <= ica_file_stamp(gap->source).mtime_ns) {
+        (void)ica_error_set(
+            &failure, ICA_ECONFLICT,
+            "It differs from %.300s, which is not overwritten. Delete that to get it copied.",
+            gap->target);
+        return ica_copy_report_failure(&filling->report, gap->source, &failure, err);
+    }
+    if (!filling->folders->quiet) {
+        ica_complain("%s differs from the newer %s, which is kept", gap->source, gap->target);
+    }
+    return ICA_OK;
+}
+
+/* Give an image that was copied earlier a related file that it lacks. */
+static enum ica_status fill_gap(struct filling *filling, const struct ica_related_gap *gap,
+                                struct ica_error *err)
+{
+    filling->report.n_files++;
+    if (gap->differs) {
+        return report_other_version(filling, gap, err);
+    }
+    if (ica_path_exists(gap->target)) { /* it has just come with another image */
+        return ICA_OK;
+    }
+    struct ica_error failure = {0};
+    const struct ica_copy_folder folder = {.fd = ica_parent_folder_open(gap->target)};
+    bool is_refused = folder.fd < 0 ? ica_error_set_errno(&failure, errno)
+                                    : ica_path_check_outside_library(gap->target, &failure);
+    enum ica_status status =
+        is_refused ? ica_copy_report_failure(&filling->report, gap->source, &failure, err)
+                   : place_file(filling, &folder, gap->source, ica_path_name(gap->target), err);
+    ica_file_release(folder.fd);
+    return status;
+}
+
 static enum ica_status fill(struct filling *filling, struct ica_error *err)
 {
-    return filling->plan ? fill_groups(filling, err) : fill_root(filling, err);
+    enum ica_status status = filling->plan ? fill_groups(filling, err) : fill_root(filling, err);
+    const struct ica_additions *additions = filling->plan ? filling->plan->sources.additions : NULL;
+    for (size_t i = 0; additions && i < additions->n_gaps && !status; i++) {
+        status = fill_gap(filling, &additions->gaps[i], err);
+    }
+    return status;
 }
 
 /* Whether the folder may be filled: it holds nothing but what this command would put there now. */
@@ -476,8 +564,8 @@ static enum ica_status leave_mark(int root, int *mark, struct ica_error *err)
 static enum ica_status begin(struct filling *filling, struct ica_error *err)
 {
     ica_copy_report_init(&filling->report);
-    filling->report.n_files = filling->report.n_of_before =
-        filling->plan ? filling->plan->n_there : 0;
+    filling->report.n_of_before = filling->plan ? filling->plan->n_there : 0;
+    filling->report.n_files = filling->report.n_of_before;
     filling->root = open(filling->folders->path, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
     enum ica_status status = filling->root < 0 ? ica_error_set_errno(err, errno) : ICA_OK;
     bool resumes = !status && faccessat(filling->root, MARK, F_OK, 0) == 0;

@@ -33,7 +33,8 @@ struct ica_folders ica_folders_wanted(const struct ica_settings *settings,
 enum ica_target_state {
     ICA_TARGET_EMPTY, /* or missing */
     ICA_TARGET_UNFINISHED,
-    ICA_TARGET_SORTED, /* by `cluster`, in this or an earlier version */
+    ICA_TARGET_SORTED,   /* by `cluster`, in this or an earlier version */
+    ICA_TARGET_PREPARED, /* it has subfolders, but no file */
     ICA_TARGET_OTHER,
 };
 

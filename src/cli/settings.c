@@ -389,8 +389,8 @@ static enum ica_status check_sorting(const struct ica_settings *settings, struct
 {
     bool copies = *settings->copy_to || *settings->link_to;
     const char *problem =
-        *settings->move_back && (copies || *settings->move_to || settings->n_paths > 0)
-            ? "--move-back takes no images, and no other target."
+        *settings->move_back && (copies || *settings->move_to)
+            ? "--move-back takes no other target."
         : *settings->move_to && copies ? "--move-to cannot be used with --copy-to or --link-to."
         : *settings->move_to && strstr(settings->grouping.by, ICA_BY_PERSON)
             ? "--move-to cannot be used with --by person, since a photo may show several people."

@@ -26,7 +26,7 @@ void ica_skipped_tell_private(size_t n);
 /* The same for folders of earlier output. */
 void ica_skipped_tell_sorted(size_t n, const char *first);
 
-/* Say for how many copied or moved images ica_has_annotation_files() holds. */
+/* Say for how many copied or moved images ica_leaves_annotation_files() holds. */
 void ica_skipped_tell_annotations(size_t n);
 
 #endif

@@ -35,12 +35,22 @@ bool ica_companion_is_video(const char *path)
     return strcasecmp(path + ica_path_stem_length(path), ".mp") == 0 || ica_is_motion_name(path);
 }
 
-/* Whether a file can belong to a photo, by its name. */
-static bool may_belong(const char *path)
+/* Image generators and training sets keep a prompt or a caption in such a file. */
+static bool is_caption_suffix(const char *suffix)
+{
+    return ica_word_is_listed(suffix, ".txt .caption");
+}
+
+static bool describes_a_photo(const char *suffix)
+{
+    return ica_suffix_is_of_sidecar(suffix) || is_caption_suffix(suffix);
+}
+
+bool ica_may_be_companion(const char *path)
 {
     const struct ica_format *format = ica_format_by_suffix(path);
-    return ica_suffix_is_of_sidecar(path + ica_path_stem_length(path)) ||
-           ica_companion_is_video(path) || (format && strcmp(format->name, "raw") == 0);
+    return describes_a_photo(path + ica_path_stem_length(path)) || ica_companion_is_video(path) ||
+           (format && strcmp(format->name, "raw") == 0);
 }
 
 /* Takes ownership of `path`, which is NULL if its allocation failed. */
@@ -63,7 +73,7 @@ static enum ica_status add_folder(struct ica_companions *companions, const char 
     for (struct dirent *entry = entries ? readdir(entries) : NULL; entry && !status;
          entry = readdir(entries)) {
         char *path = NULL;
-        if (may_belong(entry->d_name)) {
+        if (ica_may_be_companion(entry->d_name)) {
             status = asprintf(&path, "%s%s", folder, entry->d_name) < 0
                          ? ica_error_nomem(err, "the list of files")
                          : add(companions, path, false, err);
@@ -208,7 +218,7 @@ static bool is_sidecar_of_member(const struct ica_photo_set *set, const char *su
     for (size_t i = 0; i < set->n && last && last > suffix && last[-1] != ')'; i++) {
         size_t length = strlen(set->suffixes[i]);
         if (length > 0 && strncasecmp(suffix, set->suffixes[i], length) == 0 &&
-            suffix[length] == '.' && ica_suffix_is_of_sidecar(last) &&
+            suffix[length] == '.' && describes_a_photo(last) &&
             (suffix + length == last || strcasecmp(last, ".xmp") != 0)) {
             return true;
         }
@@ -275,6 +285,8 @@ static void add_with_stem(const struct ica_companions *companions, struct ica_ph
         set->has_siblings |= pairing != ICA_PAIRING_PROVEN && !item->has_left;
         if (pairing != ICA_PAIRING_REFUTED) {
             add_to_set(set, item->path, item->path + set->stem);
+        } else if (item->is_image && set->n_siblings < ICA_MAX_SIBLINGS) {
+            set->siblings[set->n_siblings++] = item->path;
         }
     }
 }
@@ -363,6 +375,19 @@ struct ica_photo_set ica_photo_set_of_upload(const char *name, const char *file,
         add_to_set(&set, sidecar, sidecar_name + set.stem);
     }
     return set;
+}
+
+char *ica_companion_path(const struct ica_photo_set *set, size_t i, const char *photo)
+{
+    const char *name = ica_path_name(photo);
+    bool has_mark = i > 0 && i == set->marked && ica_text_starts_with(name, "IMG_");
+    size_t before_mark = has_mark ? (size_t)(name - photo) + strlen("IMG_") : 0;
+    char *path = NULL;
+    return asprintf(&path, "%.*s%s%.*s%s", (int)before_mark, photo, has_mark ? "O" : "",
+                    (int)(ica_path_stem_length(photo) - before_mark), photo + before_mark,
+                    set->suffixes[i]) < 0
+               ? NULL
+               : path;
 }
 
 bool ica_photo_set_shares(const struct ica_photo_set *set, size_t i)

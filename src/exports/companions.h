@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Companions are the related files beside a photo: edit sidecars (IMG.xmp, IMG.JPG.xmp, IMG.AAE), a
- * Live Photo's video (IMG.MOV), a JPEG's raw file (IMG.CR2) and others that docs/files.md lists. */
+ * Live Photo's video (IMG.MOV), a JPEG's raw file (IMG.CR2), a prompt or caption (IMG.txt) and
+ * others that docs/files.md lists. */
 #ifndef ICA_EXPORTS_COMPANIONS_H
 #define ICA_EXPORTS_COMPANIONS_H
 
@@ -23,6 +24,7 @@ struct ica_companions {
 };
 
 #define ICA_MAX_COMPANIONS 15
+#define ICA_MAX_SIBLINGS   3
 
 /* A photo and its companions; strings are borrowed. */
 struct ica_photo_set {
@@ -35,6 +37,8 @@ struct ica_photo_set {
     size_t stem;       /* bytes of `name` before its extension */
     size_t marked;     /* the file whose stem has Apple's mark, IMG_O0001.AAE; 0 if there is none */
     bool has_siblings; /* other input images, or videos not proven to be its own, have its stem */
+    const char *siblings[ICA_MAX_SIBLINGS]; /* the first of those images */
+    size_t n_siblings;
     const char *shared_json; /* its file from Takeout, if that is another image's too; or NULL */
 };
 
@@ -42,6 +46,9 @@ struct ica_photo_set {
 bool ica_suffix_is_of_sidecar(const char *suffix);
 
 bool ica_companion_is_video(const char *path);
+
+/* Whether a file can belong to a photo, by its name. */
+bool ica_may_be_companion(const char *path);
 
 /* Find the companions of the images at `paths`. Unreadable folders are skipped. Fails with
  * ICA_ENOMEM. To be cleared even on failure. */
@@ -61,6 +68,10 @@ struct ica_photo_set ica_companions_of(const struct ica_companions *companions, 
  * which may be NULL. `sidecar_name` is `name`, or its stem, followed by ".xmp". */
 struct ica_photo_set ica_photo_set_of_upload(const char *name, const char *file,
                                              const char *sidecar_name, const char *sidecar);
+
+/* The path that file `i` of the set would have beside another `photo`. Owned; NULL when out of
+ * memory. */
+char *ica_companion_path(const struct ica_photo_set *set, size_t i, const char *photo);
 
 /* Whether file `i` of the set may also belong to another image. */
 bool ica_photo_set_shares(const struct ica_photo_set *set, size_t i);

@@ -12,6 +12,7 @@
 #include "base/file_io.h"
 #include "base/text.h"
 #include "domain/file_names/file_names.h"
+#include "exports/copy_file.h"
 #include "support/files/system_folder.h"
 
 #define MAX_EXTENSION_BYTES 32
@@ -146,28 +147,47 @@ static char *numbered(const char *plain, size_t number, const char *suffix)
     return asprintf(&path, "%.*s%s%s", (int)(name - plain), plain, last, suffix) < 0 ? NULL : path;
 }
 
-enum ica_status ica_confined_path(struct ica_target_folder *target, const char *name,
-                                  const char *suffix, char **out, struct ica_error *err)
+/* Create the folders above `name` in the target. `*out` gets its path, to be freed in any case. */
+static enum ica_status prepare_path(const struct ica_target_folder *target, const char *name,
+                                    size_t reserve, char **out, struct ica_error *err)
 {
     char relative[ICA_CONFINED_NAME_SIZE];
-    char *plain = NULL;
     size_t trusted = strlen(target->path);
-    *out = NULL;
-    ica_confined_name(relative, name, target->has_local_names, strlen(suffix));
+    ica_confined_name(relative, name, target->has_local_names, reserve);
+    char *path = *out = ica_file_path(target->path, relative);
     if (trusted == 0) {
         return ica_error_set(err, ICA_EINVALID, "The name of the target folder is empty.");
     }
-    if (asprintf(&plain, "%s/%s", target->path, relative) < 0) {
+    if (!path) {
         return ica_error_nomem(err, "a path");
     }
-    if (ica_path_check_outside_library(plain, err)) {
-        free(plain);
+    if (ica_path_check_outside_library(path, err)) {
         return ICA_EINVALID;
     }
-    plain[trusted + 1] = 0;
-    ica_file_make_folders(plain);
-    plain[trusted + 1] = relative[0];
-    enum ica_status status = make_real_folders(plain, trusted, err);
+    path[trusted + 1] = 0;
+    ica_file_make_folders(path);
+    path[trusted + 1] = relative[0];
+    return make_real_folders(path, trusted, err);
+}
+
+enum ica_status ica_confined_folder_open(const char *target, const char *name, int *fd,
+                                         struct ica_error *err)
+{
+    const struct ica_target_folder folder = {.path = target, .has_local_names = true};
+    char *path = NULL;
+    enum ica_status status = prepare_path(&folder, name, 0, &path, err);
+    *fd = status ? -1 : ica_parent_folder_open(path);
+    status = status || *fd >= 0 ? status : ica_error_set_errno(err, errno);
+    free(path);
+    return status;
+}
+
+enum ica_status ica_confined_path(struct ica_target_folder *target, const char *name,
+                                  const char *suffix, char **out, struct ica_error *err)
+{
+    char *plain = NULL;
+    *out = NULL;
+    enum ica_status status = prepare_path(target, name, strlen(suffix), &plain, err);
     for (size_t number = 1; !status && !*out; number++) {
         bool is_free = false;
         char *path = numbered(plain, number, suffix);
@@ -187,8 +207,7 @@ void ica_target_folder_clear(struct ica_target_folder *target)
     ica_taken_names_clear(&target->names);
 }
 
-/* Resolve `path` part by part; parts that do not exist count as plain folders. */
-static bool resolve(const char *path, char out[PATH_MAX])
+bool ica_path_resolve(const char *path, char out[PATH_MAX])
 {
     if (!realpath(*path == '/' ? "/" : ".", out)) {
         return false;
@@ -216,7 +235,7 @@ bool ica_path_is_within(const char *path, const char *folder)
 {
     char inner[PATH_MAX];
     char outer[PATH_MAX];
-    if (!*folder || !resolve(path, inner) || !resolve(folder, outer)) {
+    if (!*folder || !ica_path_resolve(path, inner) || !ica_path_resolve(folder, outer)) {
         return false;
     }
     size_t length = outer[1] ? strlen(outer) : 0;
@@ -226,7 +245,7 @@ bool ica_path_is_within(const char *path, const char *folder)
 enum ica_status ica_path_check_outside_library(const char *path, struct ica_error *err)
 {
     char folder[PATH_MAX];
-    if (!*path || !resolve(path, folder)) {
+    if (!*path || !ica_path_resolve(path, folder)) {
         return ICA_OK; /* nothing can be written there */
     }
     for (char *slash; (slash = strrchr(folder, '/')); *slash = 0) {

@@ -3,6 +3,7 @@
 #ifndef ICA_EXPORTS_CONFINED_PATH_H
 #define ICA_EXPORTS_CONFINED_PATH_H
 
+#include <limits.h>
 #include <stdbool.h>
 
 #include "base/error.h"
@@ -35,6 +36,14 @@ enum ica_status ica_confined_path(struct ica_target_folder *target, const char *
                                   struct ica_error *err) ICA_MUST_CHECK;
 
 void ica_target_folder_clear(struct ica_target_folder *target);
+
+/* Create the folders above the local file `name` in `target`, in the same way, and open the
+ * innermost. Fails like ica_confined_path(). */
+enum ica_status ica_confined_folder_open(const char *target, const char *name, int *fd,
+                                         struct ica_error *err) ICA_MUST_CHECK;
+
+/* Like realpath(), but parts that do not exist count as plain folders. */
+bool ica_path_resolve(const char *path, char out[PATH_MAX]);
 
 /* Whether `path`, which need not exist, is `folder` or would lie in it once links are resolved. */
 bool ica_path_is_within(const char *path, const char *folder);

@@ -10,14 +10,17 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
+#include <time.h>
 #include <unistd.h>
 
 #include "base/file_io.h"
 #include "base/text.h"
+#include "exports/file_attributes.h"
+#include "support/files/unfinished_file.h"
 
 #define TEMPORARY   ".image-cluster-ai.part" /* one process at a time fills a folder */
 #define CHUNK_BYTES (64 * 1024)
-#define FAT_TIME_S  2 /* FAT's timestamp resolution */
+#define QUIET_S     5 /* see check_finished() */
 
 static enum ica_status copy_bytes(int from, int to, const struct ica_monitor *monitor,
                                   struct ica_error *err)
@@ -50,18 +53,28 @@ static int open_source(const char *path, struct stat *st)
     return fd;
 }
 
-/* Write the content to the temporary file. Some file systems report a full disk only on close(). */
-static enum ica_status write_temporary(int from, const struct stat *st, int folder,
-                                       const struct ica_monitor *monitor, struct ica_error *err)
+enum purpose { TO_COPY, TO_MOVE };
+
+/* Write the content to the temporary file. Some file systems report a full disk only on close().
+ *
+ * The copy of a public file is created as cp creates it, so that the umask applies. Any other is
+ * private until it has the permissions of its original. */
+static enum ica_status write_temporary(int from, const struct stat *st, enum purpose purpose,
+                                       int folder, const struct ica_monitor *monitor,
+                                       struct ica_error *err)
 {
-    int to = openat(folder, TEMPORARY, O_WRONLY | O_CREAT | O_EXCL | O_NOFOLLOW | O_CLOEXEC, 0666);
+    bool is_plain = purpose == TO_COPY && ica_file_is_public(from, st);
+    int to = openat(folder, TEMPORARY, O_WRONLY | O_CREAT | O_EXCL | O_NOFOLLOW | O_CLOEXEC,
+                    is_plain ? st->st_mode & DEFFILEMODE : S_IRUSR | S_IWUSR);
     if (to < 0) {
         return ica_error_set_errno(err, errno);
     }
     enum ica_status status = copy_bytes(from, to, monitor, err);
-    if (!status) {
-        /* Preserve the modification time, if the file system allows it. */
-        (void)futimens(to, (const struct timespec[]){st->st_atim, st->st_mtim});
+    (void)futimens(to, (const struct timespec[]){st->st_atim, st->st_mtim});
+    if (!status && purpose == TO_MOVE) {
+        status = ica_file_keep_attributes(from, st, to, err);
+    } else if (!status && !is_plain) {
+        ica_file_keep_permissions(from, st, to);
     }
     if (close(to) && !status) {
         status = ica_error_set_errno(err, errno);
@@ -104,7 +117,7 @@ static int rename_exclusively(int folder, const char *from, const char *to)
     return failure;
 }
 
-static enum ica_status copy(const char *path, int folder, const char *name,
+static enum ica_status copy(const char *path, enum purpose purpose, int folder, const char *name,
                             const struct ica_monitor *monitor, struct ica_error *err)
 {
     struct stat st;
@@ -113,7 +126,7 @@ static enum ica_status copy(const char *path, int folder, const char *name,
         return ica_error_set_errno(err, errno);
     }
     ica_copy_clean(folder);
-    enum ica_status status = write_temporary(from, &st, folder, monitor, err);
+    enum ica_status status = write_temporary(from, &st, purpose, folder, monitor, err);
     if (!status) {
         int failure = rename_exclusively(folder, TEMPORARY, name);
         status = failure ? ica_error_set_errno(err, failure) : ICA_OK;
@@ -146,7 +159,8 @@ static enum ica_status link_to(const char *path, int folder, const char *name,
 enum ica_status ica_copy_file(const char *path, bool link, int folder, const char *name,
                               const struct ica_monitor *monitor, struct ica_error *err)
 {
-    return link ? link_to(path, folder, name, err) : copy(path, folder, name, monitor, err);
+    return link ? link_to(path, folder, name, err)
+                : copy(path, TO_COPY, folder, name, monitor, err);
 }
 
 static bool is_link_to(const char *path, int folder, const char *name)
@@ -178,19 +192,14 @@ static bool have_same_bytes(int a, int b)
     }
 }
 
-/* If it `trusts_time`, equal size and modification time suffice, as in other copy tools. */
-static bool is_same_file(const char *path, int folder, const char *name, bool trusts_time)
+static bool is_same_file(const char *path, int folder, const char *name)
 {
     struct stat wanted;
     struct stat found;
     int from = open_source(path, &wanted);
     int to = openat(folder, name, O_RDONLY | O_CLOEXEC | O_NOFOLLOW | O_NOCTTY | O_NONBLOCK);
     bool same = from >= 0 && to >= 0 && fstat(to, &found) == 0 && S_ISREG(found.st_mode) &&
-                found.st_size == wanted.st_size;
-    if (same && (!trusts_time ||
-                 llabs((long long)found.st_mtim.tv_sec - wanted.st_mtim.tv_sec) > FAT_TIME_S)) {
-        same = have_same_bytes(from, to);
-    }
+                found.st_size == wanted.st_size && have_same_bytes(from, to);
     ica_file_release(from);
     ica_file_release(to);
     return same;
@@ -198,12 +207,7 @@ static bool is_same_file(const char *path, int folder, const char *name, bool tr
 
 bool ica_is_copy_of(const char *path, bool link, int folder, const char *name)
 {
-    return link ? is_link_to(path, folder, name) : is_same_file(path, folder, name, true);
-}
-
-bool ica_is_exact_copy_of(const char *path, bool link, int folder, const char *name)
-{
-    return link ? is_link_to(path, folder, name) : is_same_file(path, folder, name, false);
+    return link ? is_link_to(path, folder, name) : is_same_file(path, folder, name);
 }
 
 void ica_copy_clean(int folder)
@@ -211,60 +215,48 @@ void ica_copy_clean(int folder)
     (void)unlinkat(folder, TEMPORARY, 0);
 }
 
-/* fsync() the file `name` and its directory entry. */
-static enum ica_status sync_copy(int folder, const char *name, struct ica_error *err)
+/* ---- Moving ---- */
+
+int ica_parent_folder_open(const char *path)
 {
-    int fd = openat(folder, name, O_RDONLY | O_NOFOLLOW | O_CLOEXEC);
+    char folder[PATH_MAX];
+    (void)snprintf(folder, sizeof folder, "%.*s.", (int)(ica_path_name(path) - path), path);
+    return open(folder, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
+}
+
+/* fsync() the file at `path` and its directory entry. */
+static enum ica_status sync_copy(const char *path, struct ica_error *err)
+{
+    int fd = open(path, O_RDONLY | O_NOFOLLOW | O_CLOEXEC);
     enum ica_status status = fd < 0 || fsync(fd) ? ica_error_set_errno(err, errno) : ICA_OK;
     ica_file_release(fd);
-    return status ? status : ica_file_sync(folder, err);
-}
-
-/* Move across file systems: the original is deleted only once the copy is complete. */
-static enum ica_status move_across(const char *from, const char *folder, const char *name,
-                                   const struct ica_monitor *monitor, struct ica_error *err)
-{
-    int fd = open(folder, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
-    if (fd < 0) {
-        return ica_error_set_errno(err, errno);
+    if (status) {
+        return status;
     }
-    enum ica_status status = ica_copy_file(from, false, fd, name, monitor, err);
-    if (!status) {
-        status = sync_copy(fd, name, err);
-        if (!status && unlink(from)) {
-            status = ica_error_set_errno(err, errno);
-        }
-        if (status) {
-            (void)unlinkat(fd, name, 0);
-        }
-    }
-    (void)close(fd);
+    int folder = ica_parent_folder_open(path);
+    status = folder < 0 ? ica_error_set_errno(err, errno) : ica_file_sync(folder, err);
+    ica_file_release(folder);
     return status;
 }
 
-enum ica_status ica_move_file(const char *from, const char *to, const struct ica_monitor *monitor,
-                              struct ica_error *err)
+static enum ica_status refuse_unfinished(struct ica_error *err)
 {
-    char *folder = strdup(to);
-    char *slash = folder ? strrchr(folder, '/') : NULL;
-    if (!folder) {
-        return ica_error_nomem(err, "a path");
+    return ica_error_set(err, ICA_EBUSY, "It is still being written.");
+}
+
+/* Check that nobody writes to the file, or has since it had that stamp. Where the system cannot
+ * tell who has it open, a file that was just written is watched for a moment. */
+static enum ica_status check_finished(const char *path, const struct ica_file_stamp *stamp,
+                                      struct ica_error *err)
+{
+    enum ica_writer_state state = ica_file_writer_state(path);
+    int64_t age_s = time(NULL) - stamp->mtime_ns / 1000000000;
+    if (state == ICA_WRITER_UNKNOWN && age_s >= 0 && age_s < QUIET_S) {
+        (void)sleep((unsigned)(QUIET_S - age_s));
     }
-    ica_file_make_folders(folder);
-    enum ica_status status = ICA_OK;
-    int failure = rename_exclusively(AT_FDCWD, from, to);
-    if (failure == EEXIST) {
-        status = ica_error_set(err, ICA_EINVALID, "%.300s already exists.", to);
-    } else if (failure == EXDEV) {
-        if (slash) {
-            *slash = 0;
-        }
-        status = move_across(from, slash ? folder : ".", slash ? slash + 1 : to, monitor, err);
-    } else if (failure) {
-        status = ica_error_set_errno(err, failure);
-    }
-    free(folder);
-    return status;
+    const struct ica_file_stamp now = ica_file_stamp(path);
+    return state == ICA_HAS_WRITER || memcmp(&now, stamp, sizeof now) != 0 ? refuse_unfinished(err)
+                                                                           : ICA_OK;
 }
 
 /* Whether removing `from` would remove `to` as well, as through a link or a second mount. */
@@ -283,11 +275,48 @@ enum ica_status ica_move_complete(const char *from, const char *to, struct ica_e
     if (may_be_one_file(from, to)) {
         return ica_error_set(err, ICA_EINVALID, "%.300s already exists.", to);
     }
-    char folder[PATH_MAX];
-    const char *name = ica_path_name(to);
-    (void)snprintf(folder, sizeof folder, "%.*s.", (int)(name - to), to);
-    int fd = open(folder, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
-    enum ica_status status = fd < 0 ? ica_error_set_errno(err, errno) : sync_copy(fd, name, err);
-    ica_file_release(fd);
+    const struct ica_file_stamp stamp = ica_file_stamp(from);
+    enum ica_status status = sync_copy(to, err);
+    if (!status) {
+        status = is_same_file(from, AT_FDCWD, to) ? check_finished(from, &stamp, err)
+                                                  : refuse_unfinished(err);
+    }
     return status || unlink(from) == 0 ? status : ica_error_set_errno(err, errno);
+}
+
+static enum ica_status move_across(const char *from, const char *to,
+                                   const struct ica_monitor *monitor, struct ica_error *err)
+{
+    int folder = ica_parent_folder_open(to);
+    enum ica_status status = folder < 0
+                                 ? ica_error_set_errno(err, errno)
+                                 : copy(from, TO_MOVE, folder, ica_path_name(to), monitor, err);
+    ica_file_release(folder);
+    if (status) {
+        return status;
+    }
+    status = ica_move_complete(from, to, err);
+    if (status && access(from, F_OK) == 0) { /* otherwise the copy is all that is left */
+        (void)unlink(to);
+    }
+    return status;
+}
+
+enum ica_status ica_move_file(const char *from, const char *to, const struct ica_monitor *monitor,
+                              struct ica_error *err)
+{
+    if (ica_file_writer_state(from) == ICA_HAS_WRITER) {
+        return refuse_unfinished(err);
+    }
+    char path[PATH_MAX];
+    (void)snprintf(path, sizeof path, "%s", to);
+    ica_file_make_folders(path);
+    int failure = rename_exclusively(AT_FDCWD, from, to);
+    if (failure == EEXIST) {
+        return ica_error_set(err, ICA_EINVALID, "%.300s already exists.", to);
+    }
+    if (failure == EXDEV) {
+        return move_across(from, to, monitor, err);
+    }
+    return failure ? ica_error_set_errno(err, failure) : ICA_OK;
 }

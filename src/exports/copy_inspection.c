@@ -32,7 +32,8 @@
 #define MAX_LIST_BYTES    ((size_t)1 << 20)
 #define MAX_LISTS         32 /* more than these are files of single images */
 
-#define SUFFIXES ".txt,.TXT,.xml,.XML,.csv,.yaml,.yml,.caption,.pts,.mat,.npy,.npz,.geojson"
+#define LABEL_SUFFIXES ".xml,.XML,.csv,.yaml,.yml,.pts,.mat,.npy,.npz,.geojson"
+#define SUFFIXES       ".txt,.TXT,.caption," LABEL_SUFFIXES
 #define FOLDERS                                                                                    \
     "{labels,Labels,label,label_2,labelTxt,annotations,Annotations,annotation,ann,masks,Masks,"    \
     "mask,gt,SegmentationClass}/"
@@ -103,7 +104,12 @@ static void note_namesakes(const char *folder, const char *rest, const char *suf
     }
 }
 
-enum annotations { TEXTS, TEXTS_AND_MASKS, ALL_WITH_LISTS };
+enum annotations {
+    TEXTS,
+    UNRELATED_FILES, /* with masks, but without the captions beside an image, which are companions
+                      */
+    ALL_WITH_LISTS,
+};
 
 /* When an annotation of the image at `path` last changed (its ctime, in nanoseconds since the
  * epoch); 0 if it has none. */
@@ -113,7 +119,10 @@ static int64_t latest_annotation_ns(const char *path, enum annotations kinds)
     char folder[PATH_MAX];
     int64_t latest_ns = 0;
     (void)snprintf(folder, sizeof folder, "%.*s", (int)(name - path), path);
-    note_namesakes(folder, name, kinds == TEXTS ? "{" SUFFIXES "}" : "{" SUFFIXES ",_mask.png}",
+    note_namesakes(folder, name,
+                   kinds == TEXTS             ? "{" SUFFIXES "}"
+                   : kinds == UNRELATED_FILES ? "{" LABEL_SUFFIXES ",_mask.png}"
+                                              : "{" SUFFIXES ",_mask.png}",
                    &latest_ns);
     for (size_t length = strlen(folder) + 1, level = 0;
          level < ANNOTATION_LEVELS && length-- > 0;) {
@@ -141,9 +150,14 @@ static int64_t annotation_time_ns(const char *path)
     return latest_annotation_ns(path, ALL_WITH_LISTS);
 }
 
-bool ica_has_annotation_files(const char *path, bool with_masks)
+bool ica_has_annotation_files(const char *path)
 {
-    return latest_annotation_ns(path, with_masks ? TEXTS_AND_MASKS : TEXTS) != 0;
+    return latest_annotation_ns(path, TEXTS) != 0;
+}
+
+bool ica_leaves_annotation_files(const char *path)
+{
+    return latest_annotation_ns(path, UNRELATED_FILES) != 0;
 }
 
 /* ---- Copies ---- */

@@ -24,8 +24,11 @@ enum ica_status ica_related_files_inspect(const struct ica_fact_readers *readers
                                           size_t n, unsigned traits[],
                                           struct ica_error *err) ICA_MUST_CHECK;
 
-/* Whether a file with the stem of the image at `path` has its boxes, its caption or its mask. */
-bool ica_has_annotation_files(const char *path, bool with_masks);
+/* Whether a file with the stem of the image at `path` has its boxes or its caption. */
+bool ica_has_annotation_files(const char *path);
+
+/* Whether such a file, or a mask, would stay behind if the image went with its related files. */
+bool ica_leaves_annotation_files(const char *path);
 
 /* Whether a file that gives the photo a protecting trait has changed after `since_ns`. This goes by
  * ctime, because photo managers and sync tools preserve mtime. */

@@ -12,6 +12,7 @@
 #include "base/file_io.h"
 #include "base/memory.h"
 #include "base/text.h"
+#include "exports/copy_file.h"
 
 #define MAX_NUMBER_BYTES 24 /* " (12345)" */
 
@@ -43,9 +44,13 @@ static void split(const struct ica_copy_folder *folder, const struct ica_photo_s
 {
     const char *name = ica_path_name(set->name);
     size_t length = set->stem - (size_t)(name - set->name);
-    parts->longest = 0;
+    parts->longest = parts->prefix = 0;
     for (size_t i = 0; i < set->n; i++) {
         add_suffix(parts, i, set->suffixes[i]);
+    }
+    if (folder->keeps_names) {
+        (void)snprintf(parts->stem, sizeof parts->stem, "%.*s", (int)length, name);
+        return;
     }
     if (parts->longest == 0) { /* no suffix follows, so trim the end of the stem */
         length = ica_name_length(name, length);
@@ -97,18 +102,47 @@ static bool has_same_stem(const struct ica_taken_name *taken, const struct ica_p
            set->name == set->paths[0]; /* uploads with the same name are unrelated */
 }
 
-/* Unrelated photos must not share a stem, or their related files would be confused. */
+/* Whether the folder had a copy of `path` before this run, under exactly that name. */
+static bool was_there(const struct ica_copy_folder *folder, const struct ica_taken_name *taken,
+                      const char *name, const char *path)
+{
+    return taken && !taken->source && !folder->never_reuses && strcmp(taken->name, name) == 0 &&
+           ica_is_copy_of(path, folder->link, folder->fd, name);
+}
+
+static bool has_sibling_there(const struct ica_copy_folder *folder, const struct ica_photo_set *set,
+                              const char *stem)
+{
+    bool found = false;
+    for (size_t i = 0; i < set->n_siblings && !found && !folder->never_reuses; i++) {
+        char name[ICA_NAME_SIZE];
+        join(name, stem, set->siblings[i] + set->stem);
+        found = ica_is_copy_of(set->siblings[i], folder->link, folder->fd, name);
+    }
+    return found;
+}
+
+/* Unrelated photos must not share a stem, or their related files would be confused. `names` tells
+ * which files of the set are there already. */
 static enum ica_status is_stem_free(const struct ica_copy_folder *folder,
-                                    const struct ica_photo_set *set, const char *stem, bool *out,
+                                    const struct ica_photo_set *set, const char *stem,
+                                    const struct ica_copy_names *names, bool *out,
                                     struct ica_error *err)
 {
     char name[ICA_NAME_SIZE];
     struct ica_taken_name *taken;
     join(name, stem, ".");
     enum ica_status status = ica_taken_names_find(&folder->names, name, &taken, err);
-    *out = !status &&
-           (!taken || has_same_stem(taken, set) || !(taken->has_company || has_related_files(set)));
-    return status;
+    if (status || !taken) {
+        *out = !status;
+        return status;
+    }
+    bool is_alone = !has_related_files(set) && (taken->source || !ica_may_be_companion(set->name));
+    bool is_own_older_shot = taken->n_older_files > 0 &&
+                             (names->is_there[0] || names->n_of_before >= taken->n_older_files ||
+                              has_sibling_there(folder, set, stem));
+    *out = (is_alone && !taken->has_company) || has_same_stem(taken, set) || is_own_older_shot;
+    return ICA_OK;
 }
 
 /* Whether file `i` of the set can have the name that `out` gives it. */
@@ -117,15 +151,11 @@ static enum ica_status is_name_free(const struct ica_copy_folder *folder,
                                     struct ica_copy_names *out, bool *is_free,
                                     struct ica_error *err)
 {
-    const char *source = set->paths[i];
     struct ica_taken_name *taken;
     enum ica_status status = ica_taken_names_find(&folder->names, out->names[i], &taken, err);
-    bool is_known = !status && taken;
-    bool is_from_earlier_export = is_known && !taken->source &&
-                                  strcmp(taken->name, out->names[i]) == 0 &&
-                                  folder->is_copy_of(source, folder->link, folder->fd, taken->name);
+    bool is_from_earlier_export = !status && was_there(folder, taken, out->names[i], set->paths[i]);
     bool is_from_this_export =
-        is_known && taken->source && strcmp(taken->source, set->identities[i]) == 0;
+        !status && taken && taken->source && strcmp(taken->source, set->identities[i]) == 0;
     out->is_there[i] = is_from_earlier_export || is_from_this_export;
     out->n_of_before += is_from_earlier_export;
     *is_free = !status && (!taken || out->is_there[i]);
@@ -141,7 +171,8 @@ static enum ica_status try_number(const struct ica_copy_folder *folder,
     char stem[ICA_NAME_SIZE];
     number_stem(parts, number, stem);
     out->n_of_before = 0;
-    enum ica_status status = is_stem_free(folder, set, stem, is_free, err);
+    enum ica_status status = ICA_OK;
+    *is_free = true;
     for (size_t i = 0; i < set->n && *is_free && !status; i++) {
         join(out->names[i], stem, parts->suffixes[i]);
         if (i > 0 && i == set->marked) { /* number_stem() has left a byte to spare */
@@ -151,7 +182,7 @@ static enum ica_status try_number(const struct ica_copy_folder *folder,
         }
         status = is_name_free(folder, set, i, out, is_free, err);
     }
-    return status;
+    return status || !*is_free ? status : is_stem_free(folder, set, stem, out, is_free, err);
 }
 
 static enum ica_status reserve_names(struct ica_copy_folder *folder,
@@ -168,12 +199,33 @@ static enum ica_status reserve_names(struct ica_copy_folder *folder,
     if (!status && !taken->source) {
         taken->source = set->name;
         taken->stem = set->stem;
-        taken->has_company = has_related_files(set);
+        taken->has_company = has_related_files(set) || taken->has_company;
     }
     for (size_t i = 0; i < set->n && !status; i++) {
         status = ica_taken_names_add(&folder->names, names->names[i], &taken, err);
         if (!status) {
             taken->source = set->identities[i];
+        }
+    }
+    return status;
+}
+
+/* Reserve the name of a file in the folder, and its stem. That of a related file may end at any of
+ * its dots: "IMG_1.JPG.xmp". */
+static enum ica_status add_older_file(struct ica_copy_folder *folder, const char *name,
+                                      struct ica_error *err)
+{
+    struct ica_taken_name *taken;
+    bool is_related = ica_may_be_companion(name);
+    enum ica_status status = ica_taken_names_add(&folder->names, name, &taken, err);
+    for (const char *dot = is_related ? strchr(name, '.') : strrchr(name, '.'); dot && !status;
+         dot = strchr(dot + 1, '.')) {
+        char stem[ICA_NAME_SIZE];
+        (void)snprintf(stem, sizeof stem, "%.*s", (int)(dot + 1 - name), name);
+        status = ica_taken_names_add(&folder->names, stem, &taken, err);
+        if (!status) {
+            taken->has_company = is_related || taken->n_older_files > 0;
+            taken->n_older_files++;
         }
     }
     return status;
@@ -189,8 +241,7 @@ enum ica_status ica_copy_folder_read(struct ica_copy_folder *folder, struct ica_
     }
     for (struct dirent *entry = entries ? readdir(entries) : NULL; entry && !status;
          entry = readdir(entries)) {
-        struct ica_taken_name *taken;
-        status = ica_taken_names_add(&folder->names, entry->d_name, &taken, err);
+        status = add_older_file(folder, entry->d_name, err);
     }
     if (entries) {
         (void)closedir(entries);
@@ -210,8 +261,9 @@ enum ica_status ica_copy_folder_name(struct ica_copy_folder *folder,
     char name[ICA_NAME_SIZE];
     join(name, first, parts.suffixes[0]);
     enum ica_status status = ica_taken_names_find(&folder->names, name, &taken, err);
-    /* Counting on from the last number keeps many files of one name cheap. */
-    size_t number = !status && taken ? taken->number : 0;
+    /* Counting on from the last number keeps many files of one name cheap. But a sibling may have
+     * taken an earlier number for the whole shot. */
+    size_t number = !status && taken && !set->has_siblings ? taken->number : 0;
     for (bool is_free = false; !is_free && !status;) {
         status = try_number(folder, set, &parts, ++number, out, &is_free, err);
     }

@@ -16,8 +16,8 @@ struct ica_copy_folder {
     struct ica_taken_names names;
     size_t n_numbered; /* unless 0, names begin with `position`, which counts up to this */
     size_t position;
-    /* Whether a file that was there before this run is a copy of `path`. */
-    bool (*is_copy_of)(const char *path, bool link, int folder, const char *name);
+    bool keeps_names;  /* they are not made portable */
+    bool never_reuses; /* even a copy that is there already does not stand for its original */
 };
 
 /* The target names of a photo and its related files. */

@@ -16,7 +16,6 @@
 #include "domain/events/title.h"
 #include "domain/file_names/file_names.h"
 #include "domain/themes/contents.h"
-#include "exports/copy_file.h"
 #include "exports/copy_names.h"
 #include "support/files/system_folder.h"
 
@@ -291,7 +290,19 @@ static void add_videos(struct ica_folder_plan *plan, size_t event)
     const struct ica_video_files *videos = &plan->videos;
     for (size_t v = ica_video_files_first(videos, event);
          v < videos->n && videos->items[v].event == event; v++) {
-        add_file(plan, (struct ica_planned_file){videos->items[v].path, NULL, SIZE_MAX});
+        add_file(plan, (struct ica_planned_file){.path = videos->items[v].path, .row = SIZE_MAX});
+    }
+}
+
+static void add_gathered(struct ica_folder_plan *plan, int32_t group)
+{
+    const struct ica_additions *additions = plan->sources.additions;
+    for (size_t i = 0; i < additions->n_gathered; i++) {
+        if (additions->gathered[i].group == group) {
+            add_file(plan, (struct ica_planned_file){.path = additions->gathered[i].path,
+                                                     .row = SIZE_MAX,
+                                                     .is_gathered = true});
+        }
     }
 }
 
@@ -310,13 +321,19 @@ static void add_cluster(struct ica_folder_plan *plan, size_t c, const char *them
         size_t row = clusters[c].members[m];
         size_t file = sources->result->images[row].source;
         const struct ica_upload *upload = sources->uploads ? &sources->uploads[file] : NULL;
-        if (sources->additions && sources->additions->is_there[file]) {
-            plan->n_there++;
-        } else {
-            add_file(plan, (struct ica_planned_file){sources->files[file], upload, row});
+        enum ica_presence presence =
+            sources->additions ? sources->additions->presences[file] : ICA_IS_NEW;
+        plan->n_there += presence == ICA_IS_THERE;
+        if (presence == ICA_IS_NEW) {
+            add_file(plan, (struct ica_planned_file){
+                               .path = sources->files[file], .upload = upload, .row = row});
         }
     }
     add_videos(plan, c);
+    if (sources->additions) {
+        add_gathered(
+            plan, sources->additions->groups[sources->result->images[clusters[c].medoid].source]);
+    }
 }
 
 /* Ungrouped images are left out: their folder is in no theme. */
@@ -344,11 +361,16 @@ static enum ica_status add_themes(struct ica_folder_plan *plan, struct ica_error
     return status;
 }
 
+static size_t count_gathered(const struct ica_export_sources *sources)
+{
+    return sources->additions ? sources->additions->n_gathered : 0;
+}
+
 /* False when out of memory. */
 static bool make_room(struct ica_folder_plan *plan)
 {
     const struct ica_clustering *clustering = &plan->sources.result->clustering;
-    size_t n_files = plan->videos.n;
+    size_t n_files = plan->videos.n + count_gathered(&plan->sources);
     for (size_t c = 0; c < clustering->n_clusters; c++) {
         n_files += clustering->clusters[c].n_members; /* groups of people overlap */
     }
@@ -466,14 +488,16 @@ enum ica_status ica_folder_plan_make(struct ica_folder_plan *plan,
 {
     const struct ica_result *result = sources->result;
     *plan = (struct ica_folder_plan){.sources = *sources};
-    const char **images = ica_scratch_array(&plan->memory, result->n_images, sizeof *images);
+    size_t n = result->n_images + count_gathered(sources);
+    const char **images = ica_scratch_array(&plan->memory, n, sizeof *images);
     if (!images) {
         return ica_error_nomem(err, "the list of files");
     }
-    for (size_t i = 0; i < result->n_images; i++) {
-        images[i] = sources->files[result->images[i].source];
+    for (size_t i = 0; i < n; i++) {
+        images[i] = i < result->n_images ? sources->files[result->images[i].source]
+                                         : sources->additions->gathered[i - result->n_images].path;
     }
-    size_t n_local = sources->uploads ? 0 : result->n_images;
+    size_t n_local = sources->uploads ? 0 : n;
     enum ica_status status = find_companions(plan, images, n_local, err);
     status = status ? status
                     : ica_strays_find(&plan->strays, result, sources->stored, &plan->memory, err);
@@ -495,8 +519,7 @@ static enum ica_status list_folder(const struct ica_folder_plan *plan,
                                    const struct ica_planned_folder *planned, ica_visit_entry *visit,
                                    void *context, struct ica_error *err)
 {
-    struct ica_copy_folder folder = {
-        .fd = -1, .link = plan->sources.is_linked, .is_copy_of = ica_is_exact_copy_of};
+    struct ica_copy_folder folder = {.fd = -1, .link = plan->sources.is_linked};
     if (plan->sources.target) {
         char path[PATH_MAX + 2 * ICA_NAME_SIZE];
         (void)snprintf(path, sizeof path, "%.*s/%s/%s", PATH_MAX - 1, plan->sources.target,

@@ -232,10 +232,11 @@ static void test_companions(void **state)
         make_file(paths[i], paths[i]);
     }
     /* A photo and its companions share a stem that no other photo has. */
-    assert_names((const char *const[]){"a/IMG_1.HEIC", "a/IMG_2.JPG", "b/IMG_2.JPG", "b/IMG_1.JPG",
-                                       "b/x.jpg", "c/x.png", NULL},
-                 "IMG_1.HEIC IMG_1.HEIC.xmp IMG_1.MOV IMG_1.aae, IMG_2.JPG IMG_2.CR2 IMG_2.xmp, "
-                 "IMG_2 (2).JPG IMG_2 (2).xmp, IMG_1 (2).JPG, x.jpg, x (2).png x (2).xmp");
+    assert_names(
+        (const char *const[]){"a/IMG_1.HEIC", "a/IMG_2.JPG", "b/IMG_2.JPG", "b/IMG_1.JPG",
+                              "b/x.jpg", "c/x.png", NULL},
+        "IMG_1.HEIC IMG_1.HEIC.xmp IMG_1.MOV IMG_1.aae, IMG_2.JPG IMG_2.CR2 IMG_2.txt IMG_2.xmp, "
+        "IMG_2 (2).JPG IMG_2 (2).xmp, IMG_1 (2).JPG, x.jpg, x (2).png x (2).xmp");
 }
 
 static void test_companions_that_are_images_too(void **state)

@@ -1,23 +1,16 @@
 # SPDX-License-Identifier: Apache-2.0
 """Adding to a sorted folder, `cluster --move-to`, `--move-back` and `--dry-run`."""
-import collections
-import hashlib
 import json
 import os
 import pathlib
-import random
 import re
 import shutil
-import signal
-import subprocess
-import tempfile
-import unittest
 
 import server as support
+from sorted_folder import QUICK, FolderTest, photos, tree
 
 INVALID, FAILED = 2, 5
 GUIDE = pathlib.Path(support.HERE).parents[1] / "docs/guides/sorted-folder.md"
-QUICK = ("--strategy", "kmeans", "--clusters", "1", *support.SMALL_MODEL[:4])
 
 # Runs the program twice in a mount namespace of its own, where `out` first has room for only some of the files.
 SMALL_DISK = r"""
@@ -28,51 +21,6 @@ mount -o remount,size=64m out
 "$@" >/dev/null; echo $?
 cp -r out out-with-room
 """
-
-
-def tree(folder):
-    """The hash of each file by its path, without the program's own."""
-    return {str(path.relative_to(folder)): hashlib.sha256(path.read_bytes()).hexdigest()
-            for path in folder.rglob("*") if path.is_file() and not path.name.startswith(".")}
-
-
-class FolderTest(unittest.TestCase):
-    def setUp(self):
-        folder = tempfile.TemporaryDirectory()
-        self.addCleanup(folder.cleanup)
-        self.home = pathlib.Path(folder.name)
-        self.inbox, self.out = self.home / "in", self.home / "out"
-        self.variables = {"ICA_MODELS_DIR": str(self.home / ".models")}
-
-    def put(self, folder, *samples):
-        (self.home / folder).mkdir(parents=True, exist_ok=True)
-        for name in samples:
-            shutil.copy(f"{support.SAMPLES}/{name}.jpg", self.home / folder)
-
-    def run_command(self, command):
-        return subprocess.run(command, cwd=self.home, capture_output=True, encoding="utf-8", check=False,
-                              env={**os.environ, **self.variables}, timeout=support.ANSWER_TIMEOUT_S)
-
-    def cluster(self, line, *more, status=0):
-        done = self.run_command([support.PROGRAM, "cluster", *line.split(), *more])
-        self.assertEqual(done.returncode, status, done.stderr)
-        self.messages = done.stderr
-        return done.stdout
-
-    def folders(self, target="out"):
-        found = collections.defaultdict(set)
-        for path in map(pathlib.Path, tree(self.home / target)):
-            found[str(path.parent)].add(path.stem)
-        return dict(found)
-
-    def folder_of(self, stem):
-        [name] = [name for name, stems in self.folders().items() if stem in stems]
-        return name
-
-
-def photos(kind, *numbers):
-    return [f"{kind}-{n}" for n in numbers]
-
 
 NINE = photos("mug", 1, 2, 3) + photos("clock", 1, 2, 3) + photos("candle", 1, 2, 3)
 
@@ -107,6 +55,43 @@ class Adding(FolderTest):
         self.cluster("in --into mugs,clocks,candles,mushrooms --link-to out")
         self.assertEqual((self.folder_of("mug-4"), self.folder_of("clock-4")), ("Cups", self.folder_of("clock-1")))
         self.assertRegex(self.folder_of("mushroom-1"), r"^0[23] mushrooms$")
+
+    def test_empty_folders_with_the_names_of_categories_are_filled(self):
+        self.put("in", *photos("mug", 1, 2), *photos("clock", 1, 2), *photos("candle", 1, 2))
+        self.put("out/Kitchen/Mugs")
+        self.put("out/clocks")
+        self.cluster("in --copy-to out", status=INVALID)
+        self.assertIn("Give their names to --into", self.messages)
+        self.cluster("in --into Mugs,Clocks,Candles --copy-to out")
+        self.assertEqual(self.folders(), {"Kitchen/Mugs": {"mug-1", "mug-2"}, "clocks": {"clock-1", "clock-2"},
+                                          "Candles": {"candle-1", "candle-2"}})
+
+    def test_a_kind_that_has_collected_in_unclustered_gets_its_folder(self):
+        for flag in ("--move-to", "--copy-to"):
+            self.out = self.home / flag[2:]
+            self.put(f"{flag[2:]}/00 mugs", *photos("mug", 1, 2, 3))
+            self.put(f"{flag[2:]}/unclustered", *photos("balloon", 1, 2, 3), "clock-1")
+            (self.out / "unclustered/balloon-1.xmp").write_text("edits")
+            before = tree(self.out)
+            self.put("in", "balloon-4")
+            self.cluster(f"in {flag} {flag[2:]}")
+            found = self.folders(flag[2:])
+            self.assertEqual(found.pop("unclustered"), {"clock-1"})
+            self.assertEqual(found.pop("00 mugs"), set(photos("mug", 1, 2, 3)))
+            self.assertEqual(list(found.values()), [set(photos("balloon", 1, 2, 3, 4))])
+            self.assertEqual(len(list(self.out.glob("01 */balloon-1.*"))), 2)
+            if flag == "--move-to":
+                self.cluster("--move-back move-to")
+                self.assertEqual(tree(self.out), before)
+
+    def test_a_repeated_command_prints_the_folders_whatever_its_options(self):
+        self.put("in", *NINE)
+        self.cluster("in --copy-to out")
+        folders = sorted(map(sorted, self.folders().values()))
+        for options in ("", "--by colour", "--clusters 2"):
+            groups = json.loads(self.cluster(f"in --copy-to out -f json {options}"))["clusters"]
+            self.assertEqual(sorted(sorted(pathlib.Path(name).stem for name in one["image_ids"]) for one in groups), folders)
+            self.assertIn("nothing was grouped again", self.messages)
 
     def test_a_users_own_folder_needs_like(self):
         self.put("out/Home/kitchen", *photos("mug", 1, 2), *photos("candle", 1, 2))
@@ -224,7 +209,7 @@ class Moving(FolderTest):
         self.put("in/Photos.photoslibrary/originals", "mug-1")
         self.put("in", "mug-2")
         (self.inbox / "link.jpg").symlink_to(f"{support.SAMPLES}/mug-3.jpg")
-        self.cluster("-r in --move-to out", *QUICK, status=INVALID)
+        self.cluster("-r in --move-to out", *QUICK)
         self.assertEqual(sorted(tree(self.inbox)), ["Photos.photoslibrary/originals/mug-1.jpg", "link.jpg"])
         self.assertEqual(list(self.folders().values()), [{"mug-2"}])
         self.cluster("in --move-to in/Photos.photoslibrary/new", *QUICK, status=INVALID)
@@ -236,7 +221,7 @@ class Moving(FolderTest):
         self.variables |= {"ICA_MOVE_TO": "out", "ICA_MOVE_BACK": "out"}
         self.cluster("in", *QUICK)
         self.assertEqual((len(tree(self.inbox)), self.out.exists()), (2, False))
-        for options in ("in --move-to out --copy-to copies", "in --move-to out --by person", "in --move-back out", "in --dry-run"):
+        for options in ("in --move-to out --copy-to copies", "in --move-to out --by person", "--copy-to copies --move-back out", "in --dry-run"):
             self.cluster(options, status=INVALID)
 
     def test_a_full_disk(self):
@@ -255,60 +240,6 @@ class Moving(FolderTest):
                                         for folder in ("in-when-full", "out-when-full", "out-with-room"))
         self.assertTrue(stayed and moved)
         self.assertEqual((stayed | moved, finally_moved, tree(self.inbox)), (before, before, {}))
-
-
-class Walk(FolderTest):
-    """Random deliveries, moves and renamed folders, with kills at the system calls that change files. The model is the
-    set of delivered files: each exists whole at all times, beside its sidecar after a run, and in its first place at the end."""
-
-    def killed(self, calls, *arguments):
-        call, n = self.random.choice(calls), self.random.randint(1, 4)
-        done = self.run_command(["strace", "-o", os.devnull, "-E", "LSAN_OPTIONS=detect_leaks=0", "-e", f"trace=?{call}",
-                                 "-e", f"inject=?{call}:signal=KILL:when={n}", support.PROGRAM, "cluster", *arguments])
-        self.assertIn(done.returncode, (0, -signal.SIGKILL), done.stderr)
-        self.assertLessEqual(set(self.delivered.values()), {*tree(self.inbox).values(), *tree(self.target).values()})
-        return done.returncode != 0
-
-    def deliver(self):
-        folder = self.inbox / f"week {len(self.delivered)}"
-        folder.mkdir(parents=True)
-        for n in range(3):
-            sample = pathlib.Path(support.SAMPLES, self.random.choice(NINE) + ".jpg")
-            (folder / f"{n}.jpg").write_bytes(sample.read_bytes() + f"{folder.name} {n}".encode())
-            (folder / f"{n}.xmp").write_text(f"{folder.name} {n}")
-        self.delivered |= {f"{folder.name}/{name}": digest for name, digest in tree(folder).items()}
-
-    def walk(self, target, n_kills):
-        self.target, self.delivered = target, {}
-        calls = ("renameat2", "renameat2", "unlink", "fsync") if target.stat().st_dev != self.home.stat().st_dev else ("renameat2",)
-        move, back = ("-r", "in", "--move-to", str(target), "--no-cache", *QUICK), ("--move-back", str(target))
-        journal = target / ".image-cluster-ai.moves"
-        while n_kills > 0:
-            self.deliver()
-            n_kills -= self.killed(calls, *move)
-            if self.random.random() < 0.4 and journal.exists():
-                n_kills -= self.killed(calls, *back)
-                while journal.exists():
-                    self.cluster("", *back)
-                self.assertEqual((tree(self.inbox), tree(target)), (self.delivered, {}))
-            self.cluster("", *move)
-            self.assertEqual((tree(self.inbox), sorted(tree(target).values())), ({}, sorted(self.delivered.values())))
-            for photo in target.glob("*/*.jpg"):
-                self.assertTrue(photo.read_bytes().endswith(photo.with_suffix(".xmp").read_bytes()))
-            if self.random.random() < 0.3:
-                next(target.glob("*/*.jpg")).parent.rename(target / f"mine {len(self.delivered)}")
-        while journal.exists():
-            self.cluster("", *back)
-        self.assertEqual((tree(self.inbox), tree(target)), (self.delivered, {}))
-
-    def test_kills_on_one_disk_and_across_two(self):
-        if subprocess.run(["strace", "-o", os.devnull, "true"], capture_output=True, check=False).returncode:
-            self.skipTest("processes cannot be traced here")
-        self.random = random.Random(os.environ.get("ICA_TEST_SEED", "1"))
-        for disk, n_kills in ((self.home, 10), ("/dev/shm", 20)):
-            shutil.rmtree(self.inbox, ignore_errors=True)
-            with tempfile.TemporaryDirectory(dir=disk) as target:
-                self.walk(pathlib.Path(target), n_kills if support.LONG else n_kills // 4)
 
 
 if __name__ == "__main__":

@@ -147,12 +147,13 @@ static enum ica_status accept_suggestions(const struct ica_collection_command *c
 static enum ica_status move_aside(const struct ica_collection_command *command,
                                   struct ica_error *err)
 {
-    struct ica_photo_moves moves = ica_moves_begin(command, command->settings->move_to);
-    enum ica_status status = ica_photos_move_aside(&moves, err);
-    if (!status && moves.n_photos + moves.n_failed == 0 && !command->settings->quiet) {
+    struct ica_command_moves self;
+    ica_moves_begin(&self, command, command->settings->move_to);
+    enum ica_status status = ica_photos_move_aside(&self.moves, err);
+    if (!status && self.moves.n_photos + self.moves.n_failed == 0 && !command->settings->quiet) {
         ica_complain("nothing is set aside");
     }
-    return ica_moves_end(command, &moves, status, err);
+    return ica_moves_end(command, &self, status, err);
 }
 
 /* ---- The subcommand -------------------------------------------------------------------------- */
@@ -162,19 +163,10 @@ static enum ica_status check_options(const struct ica_settings *settings, unsign
                                      struct ica_error *err)
 {
     int n_actions = !!*settings->accept + !!*settings->move_to + !!*settings->move_back;
-    bool moves = *settings->move_to || *settings->move_back;
     if (settings->rest || *settings->move_rest || n_actions > 1) {
         return ica_error_set(
             err, ICA_EINVALID,
             "collections clean-up takes one of --accept, --move-to and --move-back.");
-    }
-    enum ica_status status =
-        moves ? ica_format_check(settings,
-                                 *settings->move_to ? "clean-up --move-to" : "clean-up --move-back",
-                                 ICA_TABLE_ONLY, err)
-              : ICA_OK;
-    if (status) {
-        return status;
     }
     return !*settings->accept ||
                    ica_choice_list_read(ica_clean_up_sections, "all", settings->accept, accepted)

@@ -274,7 +274,7 @@ static void tell_annotations(const struct plan *plan, const struct ica_folders *
         const struct ica_sample *sample = &plan->dataset.samples[i];
         char *path = ica_file_path(root, sample->image->path);
         n += path && !sample->photo && ica_sample_is_selected(sample, &plan->query) &&
-             ica_has_annotation_files(path, false);
+             ica_has_annotation_files(path);
         free(path);
     }
     ica_skipped_tell_annotations(n);

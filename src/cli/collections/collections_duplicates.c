@@ -284,11 +284,12 @@ static enum ica_status move_rest(const struct ica_collection_command *command,
                                          (size_t)(made->images[made->fates[row].instead] - first)};
         }
     }
-    struct ica_photo_moves moves = ica_moves_begin(command, command->settings->move_rest);
+    struct ica_command_moves self;
+    ica_moves_begin(&self, command, command->settings->move_rest);
     enum ica_status status = replace_in_albums(command, made, err);
-    status = status ? status : ica_photos_move_out(&moves, spare, n, err);
+    status = status ? status : ica_photos_move_out(&self.moves, spare, n, err);
     free(spare);
-    return ica_moves_end(command, &moves, status, err);
+    return ica_moves_end(command, &self, status, err);
 }
 
 static enum ica_status judge(const struct ica_collection_command *command, struct ica_error *err)
@@ -340,15 +341,8 @@ static enum ica_status check_options(const struct ica_collection_command *comman
             err, ICA_EINVALID,
             "collections duplicates takes --move-rest, not --move-to or --accept.");
     }
-    if (!*settings->move_rest && !*settings->move_back) {
-        return ICA_OK;
-    }
-    enum ica_status status = ica_format_check(
-        settings, *settings->move_rest ? "duplicates --move-rest" : "duplicates --move-back",
-        ICA_TABLE_ONLY, err);
-    return status ? status
-                  : ica_target_check(command->tools.collections, &command->snapshot->collection,
-                                     settings->move_rest, err);
+    return ica_target_check(command->tools.collections, &command->snapshot->collection,
+                            settings->move_rest, err);
 }
 
 enum ica_status ica_collections_duplicates_verb(struct ica_collection_command *command,

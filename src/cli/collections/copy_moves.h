@@ -3,17 +3,24 @@
 #ifndef ICA_CLI_COLLECTIONS_COPY_MOVES_H
 #define ICA_CLI_COLLECTIONS_COPY_MOVES_H
 
+#include <jansson.h>
+
 #include "cli/collections/collection_verbs.h"
 #include "exports/moves/photo_moves.h"
 
-/* A move to or from `folder` that names failed files on stderr, and stops at Ctrl-C. */
-struct ica_photo_moves ica_moves_begin(const struct ica_collection_command *command,
-                                       const char *folder);
+struct ica_command_moves {
+    struct ica_photo_moves moves;
+    json_t *rows; /* the files that have moved */
+};
 
-/* Update the collection, and say where the photos are now. Returns `status` if it is an error, or
- * else any other failure. */
+/* Begin a move to or from `folder` that names failed files on stderr, and stops at Ctrl-C. */
+void ica_moves_begin(struct ica_command_moves *self, const struct ica_collection_command *command,
+                     const char *folder);
+
+/* Update the collection, print where the photos are now, and release `self`. Returns `status` if it
+ * is an error, or else any other failure. */
 enum ica_status ica_moves_end(const struct ica_collection_command *command,
-                              const struct ica_photo_moves *moves, enum ica_status status,
+                              struct ica_command_moves *self, enum ica_status status,
                               struct ica_error *err) ICA_MUST_CHECK;
 
 /* --move-back. */

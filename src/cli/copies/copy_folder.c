@@ -13,7 +13,7 @@
 enum ica_status ica_copy_folder_open(struct ica_copy_folder *folder, int parent, const char *name,
                                      bool link, struct ica_error *err)
 {
-    *folder = (struct ica_copy_folder){.fd = -1, .link = link, .is_copy_of = ica_is_copy_of};
+    *folder = (struct ica_copy_folder){.fd = -1, .link = link};
     if (mkdirat(parent, name, 0777) == 0 || errno == EEXIST) {
         folder->fd = openat(parent, name, O_RDONLY | O_DIRECTORY | O_NOFOLLOW | O_CLOEXEC);
     }

@@ -1,9 +1,11 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "cli/sorting/moving.h"
 
+#include <stdio.h>
 #include <stdlib.h>
 
 #include "base/file_io.h"
+#include "base/text.h"
 #include "cli/console.h"
 #include "cli/folders.h"
 #include "cli/interrupt.h"
@@ -14,144 +16,246 @@
 
 #define MAX_NAMED 10 /* files that stay */
 
-/* ---- Dry runs ---- */
+/* ---- Lists of files ---- */
 
-struct dry_run {
-    const char *target;
-    struct ica_writer *table;
-    json_t *rows;
-};
-
-static void add_row(void *context, const char *from, const char *to)
+static const char *action_of(const struct ica_settings *settings)
 {
-    struct dry_run *self = context;
-    ica_write_cut(self->table, from, SIZE_MAX);
-    ica_write_text(self->table, " -> ");
-    ica_write_line(self->table, to, SIZE_MAX);
-    ica_json_add(&self->rows,
+    return *settings->link_to ? "link" : *settings->copy_to ? "copy" : "move";
+}
+
+void ica_file_rows_add(json_t **rows, const char *from, const char *to)
+{
+    ica_json_add(rows,
                  json_pack("{s:o, s:o}", "from", ica_json_text(from), "to", ica_json_text(to)));
 }
 
-static enum ica_status add_entry(void *context, const struct ica_export_entry *entry,
-                                 struct ica_error *err)
+enum ica_status ica_file_rows_print(const struct ica_settings *settings, json_t *rows,
+                                    size_t n_there, struct ica_error *err)
 {
-    char *to = ica_path_below(((struct dry_run *)context)->target, entry->target);
-    if (!to) {
-        return ica_error_nomem(err, "a path");
+    if (!ica_listing_is_wanted(settings)) {
+        json_decref(rows);
+        return ICA_OK;
     }
-    add_row(context, entry->source, to);
-    free(to);
-    return ICA_OK;
+    json_t *document = json_pack("{s:s, s:I, s:o}", "action", action_of(settings), "already_there",
+                                 (json_int_t)n_there, "files", rows);
+    return ica_listing_print(settings, document, "files", "from,to", err);
 }
 
-static enum ica_status print_rows(struct dry_run *self, const struct ica_settings *settings,
-                                  size_t n_there, enum ica_status status)
+/* One command's move, with the files that it has moved or would move. */
+struct moving {
+    struct ica_photo_moves moves;
+    const struct ica_settings *settings;
+    json_t *rows;
+    struct ica_writer *table; /* NULL unless a dry run prints one */
+};
+
+static void list_file(void *context, const char *from, const char *to)
 {
-    const char *action = *settings->link_to ? "link" : *settings->copy_to ? "copy" : "move";
-    size_t n = json_array_size(self->rows);
-    ica_write(self->table, "This would %s %zu file%s.", action, n, ica_plural(n));
-    if (n_there > 0) {
-        ica_write(self->table, " %zu %s there already.", n_there,
-                  n_there == 1 ? "image is" : "images are");
+    struct moving *self = context;
+    ica_file_rows_add(&self->rows, from, to);
+    if (self->table) {
+        ica_write_cut(self->table, from, SIZE_MAX);
+        ica_write_text(self->table, " -> ");
+        ica_write_line(self->table, to, SIZE_MAX);
     }
-    ica_write_text(self->table, "\n");
+}
+
+/* Print the list, unless the work has ended with `status`, and release it. */
+static enum ica_status print_list(struct moving *self, size_t n_there, enum ica_status status,
+                                  struct ica_error *err)
+{
+    size_t n = json_array_size(self->rows);
+    if (self->table) {
+        ica_write(self->table, "This would %s %zu file%s.", action_of(self->settings), n,
+                  ica_plural(n));
+        if (n_there > 0) {
+            ica_write(self->table, " %zu %s there already.", n_there,
+                      n_there == 1 ? "image is" : "images are");
+        }
+        ica_write_text(self->table, "\n");
+        status = ica_console_finish(self->table, status);
+    }
     if (status) {
         json_decref(self->rows);
-        return ica_console_finish(self->table, status);
+        return status;
     }
-    json_t *document = json_pack("{s:s, s:I, s:o}", "action", action, "already_there",
-                                 (json_int_t)n_there, "files", self->rows);
-    return ica_listing_finish_document(settings, self->table, document, "files", "from,to");
+    return ica_file_rows_print(self->settings, self->rows, n_there, err);
 }
 
 /* ---- Moves ---- */
 
 static void report(void *context, const char *path, const struct ica_error *failure)
 {
-    if (((const struct ica_photo_moves *)context)->n_failed < MAX_NAMED) {
+    if (((const struct moving *)context)->moves.n_failed < MAX_NAMED) {
         ica_complain("%s stays where it is: %s", path, failure->text);
     }
 }
 
-static void begin(struct ica_photo_moves *moves, const char *folder,
+static void begin(struct moving *self, const struct ica_settings *settings,
                   const struct ica_monitor *monitor)
 {
-    *moves = (struct ica_photo_moves){
-        .folder = folder, .monitor = monitor, .report = report, .context = moves};
+    *self = (struct moving){.moves = {.folder = *settings->move_back
+                                                    ? settings->move_back
+                                                    : ica_folders_wanted(settings, NULL).path,
+                                      .is_dry_run = settings->dry_run,
+                                      .monitor = monitor,
+                                      .report = report,
+                                      .context = self},
+                            .settings = settings};
 }
 
-static enum ica_status end(const struct ica_photo_moves *moves, const struct ica_settings *settings,
-                           enum ica_status status, struct ica_error *err)
+/* `table` is a new writer, which only a dry run fills. */
+static void begin_list(struct moving *self, struct ica_writer *table)
 {
+    self->moves.visit = list_file;
+    self->rows = json_array();
+    self->table = self->settings->dry_run && !ica_listing_is_wanted(self->settings) ? table : NULL;
+}
+
+static void tell_moved(const struct ica_photo_moves *moves, bool is_back)
+{
+    char related[64] = "";
     size_t n = moves->n_photos;
-    if (n > 0 && !settings->quiet && *settings->move_back) {
-        ica_complain("moved %zu image%s back from %.300s", n, ica_plural(n), moves->folder);
-    } else if (n > 0 && !settings->quiet) {
-        ica_complain("moved %zu image%s; `cluster --move-back %.300s` undoes this", n,
-                     ica_plural(n), moves->folder);
+    if (moves->n_related > 0) {
+        (void)snprintf(related, sizeof related, " and %zu related file%s", moves->n_related,
+                       ica_plural(moves->n_related));
     }
-    return status || moves->n_failed == 0
-               ? status
-               : ica_error_set(err, moves->first_failure, "%zu %s not moved.%s", moves->n_failed,
-                               moves->n_failed == 1 ? "file was" : "files were",
-                               ica_folder_moves_are_pending(moves->folder)
-                                   ? " Run the same command again to resume."
-                                   : "");
+    if (n + moves->n_related > 0) {
+        ica_complain(is_back ? "moved %zu image%s%s back from %.300s"
+                             : "moved %zu image%s%s; `cluster --move-back %.300s` undoes this",
+                     n, ica_plural(n), related, moves->folder);
+    }
+    if (moves->n_unfinished > 0) {
+        ica_complain("%zu %s still being written, and will be moved by a later run",
+                     moves->n_unfinished, moves->n_unfinished == 1 ? "image is" : "images are");
+    }
+}
+
+static enum ica_status end(const struct moving *self, enum ica_status status, struct ica_error *err)
+{
+    const struct ica_photo_moves *moves = &self->moves;
+    bool is_back = *self->settings->move_back;
+    if (!self->settings->quiet) {
+        tell_moved(moves, is_back);
+    }
+    if (status || moves->n_failed == 0) {
+        return status;
+    }
+    const char *advice =
+        is_back
+            ? " Run the same command to try again. If none of them can return then, it goes on to "
+              "undo the run before, if there is one."
+        : ica_folder_moves_are_pending(moves->folder) ? " Run the same command again to resume."
+                                                      : "";
+    return ica_error_set(err, moves->first_failure, "%zu %s not moved.%s", moves->n_failed,
+                         moves->n_failed == 1 ? "image was" : "images were", advice);
+}
+
+static void trust_inputs(const struct ica_settings *settings)
+{
+    for (size_t i = 0; i < settings->n_paths && !settings->dry_run; i++) {
+        ica_folder_moves_trust(settings->paths[i]);
+    }
+}
+
+static void tell_gaps(const struct ica_additions *additions)
+{
+    for (size_t i = 0; i < additions->n_gaps && i < MAX_NAMED; i++) {
+        const struct ica_related_gap *gap = &additions->gaps[i];
+        ica_complain("%s stays with its image: the sorted copy of that has %s", gap->source,
+                     gap->differs ? "another version of it" : "no such file");
+    }
+    if (additions->n_gaps > MAX_NAMED) {
+        ica_complain("and so do %zu more", additions->n_gaps - MAX_NAMED);
+    }
 }
 
 enum ica_status ica_moving_run(const struct ica_settings *settings, struct ica_folder_plan *plan,
                                struct ica_progress *progress, struct ica_error *err)
 {
-    struct ica_photo_moves moves;
-    begin(&moves, settings->move_to, &progress->monitor);
-    enum ica_status status = ica_folder_moves_run(&moves, plan, err);
+    struct moving self;
+    begin(&self, settings, &progress->monitor);
+    enum ica_status status = ica_folder_moves_run(&self.moves, plan, err);
     ica_progress_erase(progress);
     if (plan->n_there > 0 && !settings->quiet) {
         ica_complain("%zu %s not moved, because %.300s has the same file", plan->n_there,
-                     plan->n_there == 1 ? "image was" : "images were", moves.folder);
+                     plan->n_there == 1 ? "image was" : "images were", self.moves.folder);
     }
-    return end(&moves, settings, status, err);
+    if (plan->sources.additions && !settings->quiet) {
+        tell_gaps(plan->sources.additions);
+    }
+    return end(&self, status, err);
 }
 
 enum ica_status ica_moving_resume(const struct ica_settings *settings, bool *has_resumed,
                                   struct ica_error *err)
 {
-    struct ica_photo_moves moves;
-    begin(&moves, settings->move_to, &ica_interrupt_monitor);
-    *has_resumed = *moves.folder && ica_folder_moves_are_pending(moves.folder);
+    struct moving self;
+    begin(&self, settings, &ica_interrupt_monitor);
+    if (*settings->move_to) {
+        trust_inputs(settings);
+    }
+    *has_resumed = *settings->move_to && ica_folder_moves_are_pending(settings->move_to);
     if (*has_resumed && settings->dry_run) {
         return ica_error_set(err, ICA_EINVALID,
                              "A move to %.300s is unfinished. Resume it without --dry-run, or undo "
                              "it with --move-back.",
-                             moves.folder);
+                             settings->move_to);
     }
-    return *has_resumed ? end(&moves, settings, ica_folder_moves_resume(&moves, err), err) : ICA_OK;
+    return *has_resumed ? end(&self, ica_folder_moves_resume(&self.moves, err), err) : ICA_OK;
 }
 
 enum ica_status ica_moving_undo(const struct ica_settings *settings, struct ica_error *err)
 {
-    struct ica_photo_moves moves;
-    begin(&moves, settings->move_back, &ica_interrupt_monitor);
+    struct moving self;
+    struct ica_writer *table = ICA_OUTPUT(err);
+    begin(&self, settings, &ica_interrupt_monitor);
+    begin_list(&self, table);
+    trust_inputs(settings);
+    enum ica_status status = print_list(&self, 0, ica_folder_moves_undo(&self.moves, err), err);
     if (settings->dry_run) {
-        struct dry_run dry_run = {.table = ICA_OUTPUT(err), .rows = json_array()};
-        enum ica_status status = ica_folder_moves_undo(&moves, add_row, &dry_run, err);
-        return print_rows(&dry_run, settings, 0, status);
+        return status;
     }
-    enum ica_status status = ica_folder_moves_undo(&moves, NULL, NULL, err);
-    if (!status && ica_target_state(moves.folder) == ICA_TARGET_EMPTY) {
-        (void)ica_sorted_folder_mark(moves.folder, false);
+    if (!status && ica_target_state(self.moves.folder) == ICA_TARGET_EMPTY) {
+        ica_sorted_folder_unmark(self.moves.folder);
     }
-    return end(&moves, settings, status, err);
+    return end(&self, status, err);
+}
+
+/* ---- Dry runs ---- */
+
+static enum ica_status list_entry(void *context, const struct ica_export_entry *entry,
+                                  struct ica_error *err)
+{
+    char *to = ica_path_below(((struct moving *)context)->moves.folder, entry->target);
+    if (!to) {
+        return ica_error_nomem(err, "a path");
+    }
+    list_file(context, entry->source, to);
+    free(to);
+    return ICA_OK;
+}
+
+static enum ica_status list_copies(struct moving *self, const struct ica_folder_plan *plan,
+                                   struct ica_error *err)
+{
+    const struct ica_additions *additions = plan->sources.additions;
+    for (size_t i = 0; additions && i < additions->n_gaps; i++) {
+        if (!additions->gaps[i].differs) {
+            list_file(self, additions->gaps[i].source, additions->gaps[i].target);
+        }
+    }
+    return ica_folder_plan_list(plan, list_entry, self, err);
 }
 
 enum ica_status ica_dry_run_print(const struct ica_settings *settings, struct ica_folder_plan *plan,
                                   struct ica_error *err)
 {
-    struct dry_run dry_run = {plan->sources.target, ICA_OUTPUT(err), json_array()};
-    struct ica_photo_moves moves;
-    begin(&moves, settings->move_to, &ica_interrupt_monitor);
-    enum ica_status status = *settings->move_to
-                                 ? ica_folder_moves_list(&moves, plan, add_entry, &dry_run, err)
-                                 : ica_folder_plan_list(plan, add_entry, &dry_run, err);
-    return print_rows(&dry_run, settings, plan->n_there, status);
+    struct moving self;
+    struct ica_writer *table = ICA_OUTPUT(err);
+    begin(&self, settings, &ica_interrupt_monitor);
+    begin_list(&self, table);
+    enum ica_status status = *settings->move_to ? ica_folder_moves_run(&self.moves, plan, err)
+                                                : list_copies(&self, plan, err);
+    return print_list(&self, plan->n_there, status, err);
 }

@@ -1,19 +1,22 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* What a sorted folder holds: its subfolders, examples of each, and which of the inputs. */
+/* What a sorted folder holds: its subfolders, examples of each, and its unclustered images. */
 #ifndef ICA_CLI_SORTING_SORTED_FILES_H
 #define ICA_CLI_SORTING_SORTED_FILES_H
 
 #include "cli/settings.h"
 #include "support/files/walk.h"
 
-#define ICA_NOT_THERE (-2) /* the sorted folder has no copy of the input file */
+/* Instead of a folder that images can join. */
+#define ICA_IN_AN_INPUT    (-2)
+#define ICA_IN_UNCLUSTERED (-3)
 
 /* Starts all zero. */
 struct ica_sorted_files {
-    /* All its files. Those that are no examples are marked as ignored. */
+    /* All its files. Those that are neither examples nor recent unclustered images are marked as
+     * ignored. */
     struct ica_found_list found;
-    int32_t *folder_of;   /* per file: an index into `folders`; ICA_NOISE if none can join it */
-    const char **folders; /* their paths below the sorted folder */
+    int32_t *folder_of;   /* per file: an index into `folders`, one of the above, or ICA_NOISE */
+    const char **folders; /* their paths below the sorted folder; some may be empty */
     size_t n_folders;
     struct ica_scratch memory;
 };
@@ -23,12 +26,6 @@ struct ica_sorted_files {
 enum ica_status ica_sorted_files_read(struct ica_sorted_files *self, const char *path,
                                       const struct ica_settings *settings,
                                       struct ica_error *err) ICA_MUST_CHECK;
-
-/* For each of the `inputs`, the `folder_of` a file with the same bytes, or ICA_NOT_THERE. Fails
- * with ICA_ECANCELLED or ICA_ENOMEM. */
-enum ica_status ica_sorted_files_match(const struct ica_sorted_files *self,
-                                       const struct ica_found_list *inputs, int32_t out[],
-                                       struct ica_error *err) ICA_MUST_CHECK;
 
 void ica_sorted_files_clear(struct ica_sorted_files *self);
 

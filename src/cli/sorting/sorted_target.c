@@ -13,8 +13,10 @@
 #include "application/runs/folder_choice.h"
 #include "base/text.h"
 #include "cli/cluster_run.h"
+#include "cli/console.h"
 #include "cli/folders.h"
 #include "exports/confined_path.h"
+#include "exports/moves/absent_disk.h"
 
 #define MAX_NUMBER_DIGITS 3 /* a longer number before a folder's name is rather a year */
 
@@ -33,12 +35,20 @@ enum ica_status ica_sorted_target_open(struct ica_sorted_target *self,
         return ICA_OK;
     }
     enum ica_target_state state = ica_target_state(path);
+    enum ica_disk_use use = *settings->move_to ? ICA_DISK_MOVE_TARGET : ICA_DISK_COPY_TARGET;
+    if (ica_disk_check(path, use, err)) {
+        return ICA_ENOTFOUND;
+    }
+    if (!settings->dry_run) {
+        ica_disk_remember(path, use);
+    }
     if (has_own_rules) {
         return *settings->move_to && state != ICA_TARGET_EMPTY ? ica_target_refuse(path, err)
                                                                : ICA_OK;
     }
     self->is_examples = is_same_folder(settings->like, path);
-    self->is_sorted = self->is_examples || state == ICA_TARGET_SORTED;
+    bool has_categories = state == ICA_TARGET_PREPARED && *settings->grouping.into;
+    self->is_sorted = self->is_examples || has_categories || state == ICA_TARGET_SORTED;
     self->is_own = !self->is_examples || state == ICA_TARGET_SORTED;
     for (size_t i = 0; i < settings->n_paths && state != ICA_TARGET_EMPTY; i++) {
         if (is_same_folder(settings->paths[i], path)) {
@@ -47,6 +57,12 @@ enum ica_status ica_sorted_target_open(struct ica_sorted_target *self,
                                  "folder, which may be inside it.",
                                  path);
         }
+    }
+    if (!self->is_sorted && state == ICA_TARGET_PREPARED) {
+        return ica_error_set(err, ICA_EINVALID,
+                             "Folder %.300s has empty subfolders. Give their names to --into, or "
+                             "choose a new or empty folder.",
+                             path);
     }
     return self->is_sorted || state != ICA_TARGET_OTHER
                ? ICA_OK
@@ -87,13 +103,21 @@ static int32_t find_namesake(const struct ica_sorted_files *files, const char *t
     return otherwise;
 }
 
-/* The new images and the examples. `files` borrows the paths of both lists. */
+/* The new images, then the examples and the unclustered images. `files` borrows their paths. */
 struct joint_list {
     struct ica_found *files;
     int32_t *folders; /* per file */
-    size_t *inputs;   /* per new image, which come first: its index among the inputs */
+    size_t *origins;  /* per file: its index among the inputs, or among the sorted files */
     size_t n;
 };
+
+static void add_to_list(struct joint_list *list, const struct ica_found_list *from, size_t i,
+                        int32_t folder)
+{
+    list->origins[list->n] = i;
+    list->folders[list->n] = folder < 0 ? ICA_NOISE : folder;
+    list->files[list->n++] = from->items[i];
+}
 
 static struct joint_list list_jointly(struct ica_sorted_target *self,
                                       const struct ica_engine *engine, const struct ica_feed *feed)
@@ -102,21 +126,17 @@ static struct joint_list list_jointly(struct ica_sorted_target *self,
     size_t most = feed->found.n_items + sorted->found.n_items;
     struct joint_list list = {ica_scratch_array(&sorted->memory, most, sizeof *list.files),
                               ica_scratch_array(&sorted->memory, most, sizeof *list.folders),
-                              ica_scratch_array(&sorted->memory, most, sizeof *list.inputs), 0};
-    for (size_t i = 0; i < feed->found.n_items && list.inputs; i++) {
-        self->groups[i] = self->there[i] == ICA_NOT_THERE ? ICA_NOISE : self->there[i];
-        if (self->there[i] == ICA_NOT_THERE &&
+                              ica_scratch_array(&sorted->memory, most, sizeof *list.origins), 0};
+    for (size_t i = 0; i < feed->found.n_items && list.origins; i++) {
+        if (self->there.presences[i] == ICA_IS_NEW &&
             ica_feed_takes(feed, engine, &feed->found.items[i])) {
-            list.inputs[list.n] = i;
-            list.folders[list.n] = ICA_NOISE;
-            list.files[list.n++] = feed->found.items[i];
+            add_to_list(&list, &feed->found, i, ICA_NOISE);
         }
     }
     self->n_new = list.n;
-    for (size_t i = 0; i < sorted->found.n_items && list.inputs; i++) {
+    for (size_t i = 0; i < sorted->found.n_items && list.origins; i++) {
         if (!sorted->found.items[i].is_ignored) {
-            list.folders[list.n] = sorted->folder_of[i];
-            list.files[list.n++] = sorted->found.items[i];
+            add_to_list(&list, &sorted->found, i, sorted->folder_of[i]);
         }
     }
     return list;
@@ -163,43 +183,93 @@ static enum ica_status run_jointly(struct ica_sorted_target *self, const struct 
     return status;
 }
 
+/* A category or class goes to the folder of its name, if there is one. */
+static void prefer_namesakes(const struct ica_sorted_target *self, const struct joint_list *list)
+{
+    const struct ica_result *joint = &self->joint;
+    for (size_t row = 0; row < joint->n_images && joint->descriptions; row++) {
+        int32_t *folder = &list->folders[joint->images[row].source];
+        int32_t cluster = joint->clustering.memberships[row].cluster;
+        if (!joint->clustering.clusters[cluster].unclustered) {
+            *folder = find_namesake(&self->files, joint->descriptions[cluster].text, *folder);
+        }
+    }
+}
+
+/* Unclustered images leave only for a folder that new images begin, so that a run does not undo the
+ * user's choice to put an image there. */
+static enum ica_status gather(struct ica_sorted_target *self, const struct joint_list *list,
+                              struct ica_error *err)
+{
+    struct ica_sorted_files *files = &self->files;
+    struct ica_gathered_image *gathered =
+        ica_scratch_array(&files->memory, list->n, sizeof *gathered);
+    bool *is_begun =
+        ica_scratch_array(&files->memory, self->joint.clustering.n_clusters, sizeof *is_begun);
+    if (files->memory.failed) {
+        return ica_error_nomem(err, "the list of files");
+    }
+    self->additions.gathered = gathered;
+    for (size_t i = 0; i < list->n; i++) {
+        int32_t group = list->folders[i];
+        if (group < (int32_t)files->n_folders) {
+            continue;
+        }
+        bool *is_group_begun = &is_begun[(size_t)group - files->n_folders];
+        if (i < self->n_new) {
+            *is_group_begun = true;
+        } else if (*is_group_begun) {
+            gathered[self->additions.n_gathered++] =
+                (struct ica_gathered_image){list->files[i].path, group};
+            files->folder_of[list->origins[i]] = group;
+        }
+    }
+    return ICA_OK;
+}
+
+static enum ica_status find_groups(struct ica_sorted_target *self, const struct joint_list *list,
+                                   size_t n_inputs, struct ica_error *err)
+{
+    self->groups = ica_scratch_array(&self->files.memory, n_inputs, sizeof *self->groups);
+    if (!self->groups) {
+        return ica_error_nomem(err, "the list of files");
+    }
+    for (size_t i = 0; i < n_inputs; i++) {
+        size_t copy = self->there.copies[i];
+        int32_t folder = copy == ICA_NO_COPY ? ICA_NOISE : self->files.folder_of[copy];
+        self->groups[i] = folder < 0 ? ICA_NOISE : folder;
+    }
+    for (size_t i = 0; i < self->n_new; i++) {
+        self->groups[list->origins[i]] = list->folders[i];
+    }
+    return ICA_OK;
+}
+
 enum ica_status ica_sorted_target_choose(struct ica_sorted_target *self,
                                          const struct ica_engine *engine,
                                          const struct ica_feed *feed,
                                          const struct ica_learnt_classes *classes,
                                          struct ica_progress *progress, struct ica_error *err)
 {
-    struct ica_sorted_files *files = &self->files;
-    self->there = ica_scratch_array(&files->memory, feed->found.n_items, sizeof *self->there);
-    self->groups = ica_scratch_array(&files->memory, feed->found.n_items, sizeof *self->groups);
-    if (!self->there || !self->groups) {
-        return ica_error_nomem(err, "the list of files");
-    }
-    enum ica_status status = ica_sorted_files_read(files, self->path, feed->settings, err);
-    status = status ? status : ica_sorted_files_match(files, &feed->found, self->there, err);
+    enum ica_status status = ica_sorted_files_read(&self->files, self->path, feed->settings, err);
+    status =
+        status ? status
+               : ica_sorted_copies_find(&self->there, self->path, &self->files, feed, engine, err);
     if (status) {
         return status;
     }
     const struct joint_list list = list_jointly(self, engine, feed);
-    if (!list.inputs) {
+    if (!list.origins) {
         return ica_error_nomem(err, "the list of files");
     }
     if (self->n_new > 0) {
         status = run_jointly(self, &list, engine, feed->settings, classes, progress, err);
     }
-    const struct ica_result *joint = &self->joint;
-    for (size_t row = 0; row < joint->n_images && !status; row++) {
-        size_t file = joint->images[row].source;
-        int32_t cluster = joint->clustering.memberships[row].cluster;
-        bool is_named = joint->descriptions && !joint->clustering.clusters[cluster].unclustered;
-        if (file < self->n_new) {
-            self->groups[list.inputs[file]] =
-                is_named
-                    ? find_namesake(files, joint->descriptions[cluster].text, list.folders[file])
-                    : list.folders[file];
-        }
+    if (!status && self->n_new > 0) {
+        prefer_namesakes(self, &list);
+        status = gather(self, &list, err);
     }
-    return status;
+    return status ? status : find_groups(self, &list, feed->found.n_items, err);
 }
 
 /* ---- The result ---- */
@@ -247,7 +317,8 @@ enum ica_status ica_sorted_target_finish(struct ica_sorted_target *self, struct 
     struct ica_sorted_files *files = &self->files;
     int32_t *groups = ica_scratch_array(&files->memory, feed->n_names, sizeof *groups);
     const char **folders = ica_scratch_array(&files->memory, feed->n_names, sizeof *folders);
-    bool *is_there = ica_scratch_array(&files->memory, feed->n_names, sizeof *is_there);
+    enum ica_presence *presences =
+        ica_scratch_array(&files->memory, feed->n_names, sizeof *presences);
     if (files->memory.failed) {
         return ica_error_nomem(err, "the list of files");
     }
@@ -256,21 +327,38 @@ enum ica_status ica_sorted_target_finish(struct ica_sorted_target *self, struct 
             groups[file] = self->groups[i];
             folders[file] =
                 (size_t)groups[file] < files->n_folders ? files->folders[groups[file]] : NULL;
-            is_there[file++] = self->there[i] != ICA_NOT_THERE;
+            presences[file++] = self->there.presences[i];
         }
     }
-    self->additions = (struct ica_additions){folders, is_there, next_number(files)};
-    if (self->n_new == 0 && !self->is_examples) { /* a repeated command prints the same */
-        return ica_run_finish(run, options, result, err);
-    }
+    struct ica_additions *additions = &self->additions;
+    additions->groups = groups;
+    additions->folders = folders;
+    additions->presences = presences;
+    additions->gaps = self->there.gaps;
+    additions->n_gaps = self->there.n_gaps;
+    additions->next_number = next_number(files);
     size_t n_groups = files->n_folders + self->joint.clustering.n_clusters;
     enum ica_status status =
         ica_run_finish_groups(run, groups, n_groups, NULL, options, result, err);
     return status ? status : name_groups(self, groups, result, err);
 }
 
+void ica_sorted_target_tell(const struct ica_sorted_target *self)
+{
+    size_t n = self->additions.n_gathered;
+    if (self->is_sorted && self->n_new == 0) {
+        ica_complain("no image is new, so nothing was grouped again. To sort them another way, "
+                     "choose another folder than %.300s",
+                     self->path);
+    } else if (n > 0) {
+        ica_complain("new folders also take %zu image%s from %.300s/" ICA_UNCLUSTERED_FOLDER, n,
+                     ica_plural(n), self->path);
+    }
+}
+
 void ica_sorted_target_clear(struct ica_sorted_target *self)
 {
+    ica_sorted_copies_clear(&self->there);
     ica_sorted_files_clear(&self->files);
     ica_result_clear(&self->joint);
 }

@@ -6,8 +6,7 @@
 
 #include "cli/feed.h"
 #include "cli/progress.h"
-#include "cli/sorting/sorted_files.h"
-#include "exports/folder_plan.h"
+#include "cli/sorting/sorted_copies.h"
 
 /* Starts all zero, and is to be cleared whatever is returned. */
 struct ica_sorted_target {
@@ -16,8 +15,9 @@ struct ica_sorted_target {
     bool is_own;      /* later runs may add to it without --like */
     bool is_examples; /* --like names it */
     struct ica_sorted_files files;
-    int32_t *there;  /* per input that was found: as from ica_sorted_files_match() */
-    int32_t *groups; /* per input: one of the folders, a new group beyond those, or ICA_NOISE */
+    struct ica_sorted_copies there;
+    int32_t *groups; /* per input that was found: one of the folders, a new group beyond those, or
+                        ICA_NOISE */
     size_t n_new;    /* images that are not there */
     struct ica_result joint; /* the new images and the examples, grouped together */
     struct ica_additions additions;
@@ -36,13 +36,16 @@ ica_sorted_target_choose(struct ica_sorted_target *self, const struct ica_engine
                          const struct ica_feed *feed, const struct ica_learnt_classes *classes,
                          struct ica_progress *progress, struct ica_error *err) ICA_MUST_CHECK;
 
-/* Like ica_run_finish() for the run of that feed. If any image is new, or with --like, the groups
- * are the chosen folders. Fills `additions`. */
+/* Like ica_run_finish() for the run of that feed. The groups are the chosen folders.
+ * Fills `additions`. */
 enum ica_status ica_sorted_target_finish(struct ica_sorted_target *self, struct ica_run *run,
                                          const struct ica_feed *feed,
                                          const struct ica_grouping_options *options,
                                          struct ica_result *result,
                                          struct ica_error *err) ICA_MUST_CHECK;
+
+/* Say on stderr what a user would not expect of the groups. */
+void ica_sorted_target_tell(const struct ica_sorted_target *self);
 
 void ica_sorted_target_clear(struct ica_sorted_target *self);
 

@@ -42,9 +42,10 @@ struct ica_taken_name {
     char *name; /* owned; as spelt in the folder */
     /* borrowed; the file placed here in this run; NULL: the name already existed */
     const char *source;
-    size_t stem;      /* bytes of the source's stem */
-    size_t number;    /* last number given to a file of this name */
-    bool has_company; /* for a stem: the photo has more than one file */
+    size_t stem;          /* bytes of the source's stem */
+    size_t number;        /* last number given to a file of this name */
+    size_t n_older_files; /* for a stem: the files that had it before this run */
+    bool has_company;     /* for a stem: the photo has more than one file */
 };
 
 /* Zero-initialised is empty. */

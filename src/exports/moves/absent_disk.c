@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* A bare mount point looks like any other folder, so each folder on the way to a destination is
- * compared with what the system and the collection know about it. */
+ * compared with what the system, earlier runs and the collection know about it. */
 #include "exports/moves/absent_disk.h"
 
 #include <dirent.h>
@@ -12,11 +12,13 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "application/collections/derived/derived_result.h"
+#include "application/collections/collections.h"
 #include "application/ingest/folder_diff.h"
 #include "base/file_io.h"
 #include "base/order.h"
 #include "base/scratch.h"
+#include "exports/confined_path.h"
+#include "exports/moves/known_folders.h"
 #include "support/files/folders.h"
 
 /* Dot files do not count: file managers leave them anywhere. */
@@ -41,7 +43,7 @@ static bool is_listed(const char *table, const char *folder)
     char found[PATH_MAX];
     char line[2 * PATH_MAX];
     struct mntent entry;
-    FILE *file = realpath(folder, wanted) ? setmntent(table, "re") : NULL;
+    FILE *file = ica_path_resolve(folder, wanted) ? setmntent(table, "re") : NULL;
     bool is_found = false;
     while (file && !is_found && getmntent_r(file, &entry, line, sizeof line)) {
         (void)snprintf(found, sizeof found, "%.*s", (int)ica_path_length(entry.mnt_dir),
@@ -62,56 +64,70 @@ static bool is_mounted(const char *folder)
 /* `is_suspect`: the caller has a reason to expect a disk or files there. */
 static enum ica_status check_not_bare(const char *folder, bool is_suspect, struct ica_error *err)
 {
-    return is_empty(folder) && (is_suspect || is_listed("/etc/fstab", folder))
-               ? ica_error_set(err, ICA_ENOTFOUND,
-                               "Nothing was moved: %.200s is empty, as if its disk were not "
-                               "mounted. Mount it, "
-                               "or put any file there if the folder is right.",
-                               folder)
+    bool is_missing = !ica_path_exists(folder);
+    if ((!is_missing && !is_empty(folder)) || is_mounted(folder)) {
+        return ICA_OK;
+    }
+    return is_suspect || is_listed("/etc/fstab", folder)
+               ? ica_error_set(
+                     err, ICA_ENOTFOUND,
+                     "%.200s is %s, as if its disk were not mounted. Mount it, or put any "
+                     "file there if the folder is right.",
+                     folder, is_missing ? "missing" : "empty")
                : ICA_OK;
 }
 
-/* ---- The target ---- */
+/* ---- Any folder ---- */
 
-/* The target itself may have been deleted and made again, so it counts only as a mount point. */
-static enum ica_status check_target_folder(const struct ica_photo_moves *moves, const char *folder,
-                                           bool is_parent, struct ica_error *err)
+/* Cut the real path `folder` to its parent; false if that is the root. */
+static bool go_up(char *folder)
 {
-    char hash[ICA_SHA256_TEXT_SIZE];
-    char name[32];
-    ica_sha256_of(folder, strlen(folder), hash);
-    (void)snprintf(name, sizeof name, "folder-inode/%.16s", hash);
-    const struct ica_derived_result seen =
-        ica_derived_result_of(moves->collections, moves->snapshot->collection.id, name);
+    char *slash = strrchr(folder, '/');
+    *slash = 0;
+    return slash > folder;
+}
+
+static bool is_usual_mount_point(const char *folder)
+{
+    return fnmatch("/@(mnt|media)/*", folder, FNM_PATHNAME | FNM_EXTMATCH) == 0;
+}
+
+/* A target itself may have been deleted and made again, and so may the parents of copies. */
+static bool is_suspect_parent(const char *folder, enum ica_disk_use use)
+{
     uint64_t inode = ica_file_stamp(folder).inode;
-    void *before = NULL;
-    size_t n = 0;
-    enum ica_status status = ica_derived_result_load(&seen, sizeof inode, &before, &n, err);
-    bool is_replaced = n == 1 && memcmp(before, &inode, sizeof inode) != 0;
-    free(before);
-    bool has_disk = is_mounted(folder);
-    bool is_usual_place = is_parent && (fnmatch("/mnt/*", folder, FNM_PATHNAME) == 0 ||
-                                        fnmatch("/media/*", folder, FNM_PATHNAME) == 0);
-    status =
-        status || has_disk ? status : check_not_bare(folder, is_replaced || is_usual_place, err);
-    if (!status && (is_parent || has_disk)) {
-        ica_derived_result_save(&seen, sizeof inode, &inode, 1);
+    uint64_t before =
+        use == ICA_DISK_MOVE_TARGET ? ica_known_folder_find(ICA_TARGET_PARENT, folder) : 0;
+    bool is_replaced = before && before != inode;
+    return inode && (is_replaced || is_usual_mount_point(folder));
+}
+
+enum ica_status ica_disk_check(const char *folder, enum ica_disk_use use, struct ica_error *err)
+{
+    char real[PATH_MAX];
+    enum ica_status status = ICA_OK;
+    bool is_parent = false;
+    for (bool goes_on = ica_path_resolve(folder, real); goes_on && !status; goes_on = go_up(real)) {
+        bool is_suspect = ica_known_folder_find(ICA_MOUNT_POINT, real) ||
+                          (is_parent && is_suspect_parent(real, use));
+        status = check_not_bare(real, is_suspect, err);
+        is_parent = true;
     }
     return status;
 }
 
-enum ica_status ica_disk_check_target(const struct ica_photo_moves *moves, struct ica_error *err)
+void ica_disk_remember(const char *folder, enum ica_disk_use use)
 {
-    enum ica_status status = ICA_OK;
-    for (size_t end = 1, length = ica_path_length(moves->folder); end <= length && !status; end++) {
-        char given[PATH_MAX];
-        char folder[PATH_MAX];
-        (void)snprintf(given, sizeof given, "%.*s", (int)end, moves->folder);
-        if ((end == length || moves->folder[end] == '/') && realpath(given, folder)) {
-            status = check_target_folder(moves, folder, end < length, err);
+    char real[PATH_MAX];
+    bool is_parent = false;
+    for (bool goes_on = ica_path_resolve(folder, real); goes_on; goes_on = go_up(real)) {
+        if (is_mounted(real)) {
+            ica_known_folder_add(ICA_MOUNT_POINT, real);
+        } else if (is_parent && use == ICA_DISK_MOVE_TARGET) {
+            ica_known_folder_add(ICA_TARGET_PARENT, real);
         }
+        is_parent = true;
     }
-    return status;
 }
 
 /* ---- The collection's folder ---- */
@@ -178,7 +194,8 @@ static enum ica_status check_origin(const struct census *census, const char *pat
             folder);
     }
     bool had_subfolder = strchr(path + length, '/') != NULL; /* moving out removes none */
-    return is_mounted(folder) ? ICA_OK : check_not_bare(folder, n[GONE] > 0 || had_subfolder, err);
+    return ica_path_exists(folder) ? check_not_bare(folder, n[GONE] > 0 || had_subfolder, err)
+                                   : ICA_OK;
 }
 
 enum ica_status ica_disk_check_origins(const struct ica_photo_moves *moves, const char *paths[],

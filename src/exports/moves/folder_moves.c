@@ -5,111 +5,115 @@
 #include "exports/moves/folder_moves.h"
 
 #include <errno.h>
-#include <fcntl.h>
 #include <limits.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <time.h>
 #include <unistd.h>
 
-#include "base/file_io.h"
+#include "application/media/media_file.h"
 #include "base/memory.h"
-#include "base/order.h"
 #include "base/text.h"
 #include "exports/confined_path.h"
-#include "exports/copy_file.h"
-#include "exports/moves/move_journal.h"
+#include "exports/moves/absent_disk.h"
+#include "exports/moves/known_folders.h"
+#include "exports/moves/move_undo.h"
+#include "support/files/system_folder.h"
+#include "support/files/unfinished_file.h"
 
-#define RUN_PREFIX "sorting-"
-#define MAX_FILES  ((size_t)10000000)
+#define RUN_PREFIX    "sorting-" /* and a number */
+#define TRIED_SUFFIX  "-tried"   /* an undo has left these entries of the run */
+#define RUN_NAME_SIZE 64
+#define MAX_STALL_S   3600 /* after this long, a truncated file is taken to stay so */
 
-/* ---- What moves ---- */
+/* ---- Runs in the journal ---- */
 
-struct listing {
-    struct ica_photo_moves *moves;
-    struct ica_companions *companions;
-    ica_visit_entry *visit;
-    void *context;
-    const struct ica_planned_file *staying; /* the last photo that cannot move */
-};
-
-/* A moved link may lead nowhere. */
-static enum ica_status check_may_move(const char *path, struct ica_error *err)
+static bool is_of_cluster(const struct ica_move *move)
 {
-    return ica_path_is_link(path) ? ica_error_set(err, ICA_EINVALID, "It is a symbolic link.")
-                                  : ica_path_check_outside_library(path, err);
+    return ica_text_starts_with(move->collection, RUN_PREFIX);
 }
 
-static enum ica_status list_entry(void *context, const struct ica_export_entry *entry,
-                                  struct ica_error *err)
+static bool is_of_run(const struct ica_move *move, const void *name)
 {
-    struct listing *self = context;
-    struct ica_error failure = {0};
-    if (entry->is_related && (entry->owner == self->staying || entry->is_shared ||
-                              ica_companions_has_left(self->companions, entry->source))) {
-        return ICA_OK;
-    }
-    if (check_may_move(entry->source, &failure)) {
-        self->staying = entry->is_related ? self->staying : entry->owner;
-        ica_photo_moves_fail(self->moves, entry->source, &failure);
-        return ICA_OK;
-    }
-    ica_companions_forget(self->companions, entry->source);
-    return self->visit(self->context, entry, err);
+    return strcmp(move->collection, name) == 0;
 }
 
-enum ica_status ica_folder_moves_list(struct ica_photo_moves *moves, struct ica_folder_plan *plan,
-                                      ica_visit_entry *visit, void *context, struct ica_error *err)
+/* Where the last run among the first `*end` entries begins; `*end` gets where it ends. Collections
+ * may have added other entries. */
+static size_t find_last_run(const struct ica_move all[], size_t *end)
 {
-    /* A file that several photos share goes with the first, if they all go. */
-    for (size_t i = 0; i < plan->n_files; i++) {
-        if (!ica_path_is_link(plan->files[i].path)) {
-            ica_companions_forget(&plan->companions, plan->files[i].path);
+    while (*end > 0 && !is_of_cluster(&all[*end - 1])) {
+        --*end;
+    }
+    size_t first = *end;
+    while (first > 0 && is_of_run(&all[first - 1], all[*end - 1].collection)) {
+        first--;
+    }
+    return first;
+}
+
+static void name_next_run(const struct ica_move_journal *journal, char name[RUN_NAME_SIZE])
+{
+    size_t end = journal->n_moves;
+    size_t first = find_last_run(journal->moves, &end);
+    unsigned long next =
+        first < end ? strtoul(journal->moves[first].collection + strlen(RUN_PREFIX), NULL, 10) + 1
+                    : 0;
+    (void)snprintf(name, RUN_NAME_SIZE, RUN_PREFIX "%lu", next);
+}
+
+/* ---- Trust ---- */
+
+void ica_folder_moves_trust(const char *input)
+{
+    char folder[PATH_MAX];
+    if (!realpath(input, folder)) {
+        return;
+    }
+    if (!ica_path_is_folder(folder)) {
+        *strrchr(folder, '/') = 0;
+    }
+    ica_known_folder_add(ICA_SOURCE_FOLDER, folder);
+}
+
+static bool is_below_a_source(const char *home)
+{
+    char folder[PATH_MAX];
+    bool found = false;
+    char *slash = ica_path_resolve(home, folder) ? strrchr(folder, '/') : NULL;
+    for (; slash && !found; slash = strrchr(folder, '/')) {
+        found = ica_known_folder_find(ICA_SOURCE_FOLDER, folder) != 0;
+        *slash = 0;
+    }
+    return found;
+}
+
+/* `cluster` sets the attribute only on a folder that has no journal yet. So with both the attribute
+ * and the owner, the journal was begun by this user. */
+static enum ica_status check_trusted(const char *target, const struct ica_move_journal *journal,
+                                     const char *run, struct ica_error *err)
+{
+    if (journal->is_own && ica_has_sorted_attribute(target)) {
+        return ICA_OK;
+    }
+    const char *trusted = target;
+    for (size_t i = 0; i < journal->n_moves; i++) {
+        const char *home = journal->moves[i].folder;
+        if (!is_of_run(&journal->moves[i], run) || strcmp(home, trusted) == 0) {
+            continue;
         }
+        if (!is_below_a_source(home) && !ica_path_is_within(home, target)) {
+            return ica_error_set(
+                err, ICA_EDENIED,
+                "The journal of %.100s says that its files are from %.150s, but you "
+                "have moved none from there on this computer. If they belong there, "
+                "name that folder or one above it: cluster --move-back DIR FOLDER",
+                target, home);
+        }
+        trusted = home;
     }
-    struct listing listing = {moves, &plan->companions, visit, context, NULL};
-    return ica_folder_plan_list(plan, list_entry, &listing, err);
-}
-
-/* ---- One file ---- */
-
-/* Both ends of a journal's entry; owned. */
-struct ends {
-    char *home;
-    char *away;
-};
-
-static enum ica_status find_ends(const char *folder, const struct ica_move *move, struct ends *out,
-                                 struct ica_error *err)
-{
-    *out = (struct ends){ica_move_path(move->folder, move->from), ica_move_path(folder, move->to)};
-    if (!ica_path_is_folder(move->folder)) { /* its disk may not be mounted */
-        return ica_error_set(err, ICA_ECONFLICT, "The folder %.300s is missing.", move->folder);
-    }
-    return out->home && out->away
-               ? ICA_OK
-               : ica_error_set(err, ICA_EINVALID,
-                               "Its path in the journal points outside the folder.");
-}
-
-/* Make a move, or what a kill has left of it. `sha256` is NULL if the file has just been read. */
-static enum ica_status transfer(struct ica_photo_moves *moves, const char *from, const char *to,
-                                const char *sha256, bool is_related, struct ica_error *err)
-{
-    if (!ica_path_exists(from)) {
-        return ica_path_exists(to) ? ICA_OK
-                                   : ica_error_set(err, ICA_ENOTFOUND, "It is no longer there.");
-    }
-    if (sha256 && !ica_file_has_hash(from, sha256)) {
-        return ica_file_has_hash(to, sha256)
-                   ? ICA_OK /* another file has taken its old name */
-                   : ica_error_set(err, ICA_ECONFLICT, "It has changed since it was sorted.");
-    }
-    enum ica_status status = sha256 && ica_file_has_hash(to, sha256)
-                                 ? ica_move_complete(from, to, err)
-                                 : ica_move_file(from, to, moves->monitor, err);
-    moves->n_photos += !status && !is_related;
-    return status;
+    return ICA_OK;
 }
 
 /* ---- Moving in ---- */
@@ -131,29 +135,54 @@ bool ica_folder_moves_are_pending(const char *folder)
     return access(path, F_OK) == 0;
 }
 
-/* The run stays pending if a later try may succeed, as after a full disk. */
-static enum ica_status move_in(struct ica_photo_moves *moves, const struct ica_move run[], size_t n,
-                               bool verifies, struct ica_error *err)
+/* A file of a new run. */
+struct checked_file {
+    const char *source;          /* borrowed; its path as the user knows it */
+    struct ica_file_stamp stamp; /* from before it was hashed */
+};
+
+/* A photo that is being written, or has changed since it was read, is for a later run. */
+static void note_staying(struct ica_photo_moves *moves, const char *path,
+                         const struct ica_error *failure)
 {
-    bool is_photo_away = true;
+    if (failure->status == ICA_EBUSY || failure->status == ICA_ECONFLICT) {
+        moves->n_unfinished++;
+    } else if (failure->status != ICA_ECANCELLED) {
+        ica_photo_moves_fail(moves, path, failure);
+    }
+}
+
+static enum ica_status move_shot_in(struct ica_photo_moves *moves, const struct ica_move entries[],
+                                    size_t n, struct ica_file_stamp stamp)
+{
+    struct ica_error failure = {0};
+    struct ica_moved_shot shot = {.stamp = stamp};
+    enum ica_status status = ICA_OK;
+    for (size_t i = 0; i < n && !status; i++) {
+        status =
+            ica_shot_add(&shot, ica_move_path(entries[i].folder, entries[i].from),
+                         ica_move_path(moves->folder, entries[i].to), entries[i].sha256, &failure);
+    }
+    status = status ? status : ica_shot_move(moves, &shot, &failure);
+    if (status) {
+        note_staying(moves, shot.n > 0 ? shot.files[0].from : entries->from, &failure);
+    }
+    ica_shot_clear(&shot);
+    return status;
+}
+
+/* The run stays pending if a later try may succeed, as after a full disk. `checked` has one for
+ * each entry, or is NULL. */
+static enum ica_status move_in(struct ica_photo_moves *moves, const struct ica_move run[],
+                               const struct checked_file checked[], size_t n, struct ica_error *err)
+{
     bool may_retry = false;
-    for (size_t i = 0; i < n && ica_monitor_step(moves->monitor, "moving", i, n); i++) {
-        if (run[i].is_related && !is_photo_away) {
-            continue;
-        }
-        struct ica_error failure = {0};
-        struct ends ends;
-        enum ica_status status = find_ends(moves->folder, &run[i], &ends, &failure);
-        status = status ? status
-                        : transfer(moves, ends.home, ends.away, verifies ? run[i].sha256 : NULL,
-                                   run[i].is_related, &failure);
-        if (status && status != ICA_ECANCELLED) {
-            ica_photo_moves_fail(moves, ends.home ? ends.home : run[i].from, &failure);
-        }
-        is_photo_away = run[i].is_related || !status;
+    for (size_t i = 0, length = 0; i < n && ica_monitor_step(moves->monitor, "moving", i, n);
+         i += length) {
+        length = ica_moves_shot_length(run + i, n - i);
+        enum ica_status status = move_shot_in(
+            moves, run + i, length, checked ? checked[i].stamp : (struct ica_file_stamp){0});
         may_retry = may_retry || status == ICA_EIO || status == ICA_EFULL;
-        free(ends.home);
-        free(ends.away);
     }
     if (!ica_monitor_step(moves->monitor, "moving", n, n)) {
         return ica_error_set(err, ICA_ECANCELLED, "The work was cancelled.");
@@ -161,15 +190,63 @@ static enum ica_status move_in(struct ica_photo_moves *moves, const struct ica_m
     return may_retry ? ICA_OK : set_pending(moves->folder, false, err);
 }
 
+enum ica_status ica_folder_moves_resume(struct ica_photo_moves *moves, struct ica_error *err)
+{
+    struct ica_move_journal journal;
+    enum ica_status status = ica_move_journal_open(&journal, moves->folder, true, err);
+    size_t end = journal.n_moves;
+    size_t first = find_last_run(journal.moves, &end);
+    if (!status && first < end) {
+        status = check_trusted(moves->folder, &journal, journal.moves[first].collection, err);
+    }
+    if (!status) {
+        status = first < end ? move_in(moves, journal.moves + first, NULL, end - first, err)
+                             : set_pending(moves->folder, false, err);
+    }
+    ica_move_journal_close(&journal);
+    return status;
+}
+
+/* ---- A new run ---- */
+
 struct run {
     struct ica_photo_moves *moves;
-    char name[64];
-    struct ica_move *items; /* owned */
+    struct ica_folder_plan *plan;
+    char name[RUN_NAME_SIZE];
+    struct ica_move *items;       /* owned */
+    struct checked_file *checked; /* owned; per item */
     size_t n;
     size_t capacity;
-    const struct ica_planned_file *unreadable; /* the last such photo */
+    size_t checked_capacity;
+    size_t photo;                           /* the item that the shot at hand begins with */
+    const struct ica_planned_file *staying; /* the last photo that cannot move */
     struct ica_scratch texts;
 };
+
+/* Where the system cannot tell who writes to a file, a missing end shows it. */
+static bool may_be_growing(const char *path, const struct ica_result_image *image)
+{
+    return image->info.incomplete && ica_file_writer_state(path) == ICA_WRITER_UNKNOWN &&
+           time(NULL) - ica_file_stamp(path).mtime_ns / 1000000000 < MAX_STALL_S;
+}
+
+/* Check one file of a shot, and hash it. `image` is NULL unless the run has read the file. */
+static enum ica_status check_file(const char *path, const struct ica_result_image *image,
+                                  char sha256[ICA_SHA256_TEXT_SIZE], struct ica_error *err)
+{
+    if (ica_path_is_link(path)) { /* once moved, it may lead nowhere */
+        return ica_error_set(err, ICA_EINVALID, "%.300s is a symbolic link.", path);
+    }
+    if (ica_is_unfinished_download(path) || ica_file_writer_state(path) == ICA_HAS_WRITER ||
+        (image && may_be_growing(path, image))) {
+        return ica_error_set(err, ICA_EBUSY, "It is still being written.");
+    }
+    enum ica_status status = ica_file_hash(path, sha256, err);
+    bool has_changed = !status && image && ica_media_hash_is_whole(&image->info) &&
+                       strcmp(sha256, image->sha256) != 0;
+    return has_changed ? ica_error_set(err, ICA_ECONFLICT, "It has changed since it was read.")
+                       : status;
+}
 
 static const char *keep_text(struct run *run, const char *text)
 {
@@ -177,215 +254,169 @@ static const char *keep_text(struct run *run, const char *text)
     return copy ? memcpy(copy, text, strlen(text) + 1) : NULL;
 }
 
-static enum ica_status add_move(void *context, const struct ica_export_entry *entry,
+/* `path` is the real path of the entry's file, and is cut to its folder. */
+static enum ica_status add_item(struct run *run, const struct ica_export_entry *entry, char *path,
+                                const char *sha256, struct ica_file_stamp stamp,
                                 struct ica_error *err)
 {
-    struct run *run = context;
-    struct ica_error failure = {0};
-    char sha256[ICA_SHA256_TEXT_SIZE];
-    char path[PATH_MAX];
-    if (!ica_monitor_step(run->moves->monitor, "checking", run->n, 0)) {
-        return ica_error_set(err, ICA_ECANCELLED, "The work was cancelled.");
-    }
-    if (entry->owner == run->unreadable) {
-        return ICA_OK;
-    }
-    enum ica_status status = realpath(entry->source, path) ? ica_file_hash(path, sha256, &failure)
-                                                           : ica_error_set_errno(&failure, errno);
-    if (status) {
-        run->unreadable = entry->is_related ? run->unreadable : entry->owner;
-        ica_photo_moves_fail(run->moves, entry->source, &failure);
-        return ICA_OK;
-    }
     struct ica_move move = {entry->is_related, run->name,
                             .from = keep_text(run, ica_path_name(path)),
                             .to = keep_text(run, entry->target), .sha256 = keep_text(run, sha256)};
     size_t length = (size_t)(ica_path_name(path) - path);
     path[length > 1 ? length - 1 : length] = 0;
     move.folder = keep_text(run, path);
-    if (run->texts.failed || !ICA_RESERVE(run->items, run->capacity, run->n + 1)) {
+    if (run->texts.failed || !ICA_RESERVE(run->items, run->capacity, run->n + 1) ||
+        !ICA_RESERVE(run->checked, run->checked_capacity, run->n + 1)) {
         return ica_error_nomem(err, "the list of files");
     }
+    run->checked[run->n] = (struct checked_file){entry->source, stamp};
     run->items[run->n++] = move;
     return ICA_OK;
+}
+
+static enum ica_status add_entry(void *context, const struct ica_export_entry *entry,
+                                 struct ica_error *err)
+{
+    struct run *run = context;
+    struct ica_companions *companions = &run->plan->companions;
+    if (!ica_monitor_step(run->moves->monitor, "checking", run->n, 0)) {
+        return ica_error_set(err, ICA_ECANCELLED, "The work was cancelled.");
+    }
+    if (entry->is_related && (entry->owner == run->staying || entry->is_shared ||
+                              ica_companions_has_left(companions, entry->source))) {
+        return ICA_OK;
+    }
+    run->photo = entry->is_related ? run->photo : run->n;
+    bool is_read = !entry->is_related && entry->owner->row != SIZE_MAX;
+    const struct ica_result_image *image =
+        is_read ? &run->plan->sources.result->images[entry->owner->row] : NULL;
+    const struct ica_file_stamp stamp = ica_file_stamp(entry->source);
+    struct ica_error failure = {0};
+    char sha256[ICA_SHA256_TEXT_SIZE];
+    char path[PATH_MAX];
+    if (realpath(entry->source, path) ? check_file(entry->source, image, sha256, &failure)
+                                      : ica_error_set_errno(&failure, errno)) {
+        run->n = run->photo;
+        run->staying = entry->owner;
+        note_staying(run->moves, entry->owner->path, &failure);
+        return ICA_OK;
+    }
+    ica_companions_forget(companions, entry->source);
+    return add_item(run, entry, path, sha256, stamp, err);
+}
+
+static enum ica_status list_run(struct run *run, struct ica_error *err)
+{
+    /* A file that several photos share goes with the first, if they all go. */
+    for (size_t i = 0; i < run->plan->n_files; i++) {
+        ica_companions_forget(&run->plan->companions, run->plan->files[i].path);
+    }
+    return ica_folder_plan_list(run->plan, add_entry, run, err);
+}
+
+static enum ica_status make_run(struct run *run, struct ica_error *err)
+{
+    const char *folder = run->moves->folder;
+    struct ica_move_journal journal;
+    enum ica_status status = ica_move_journal_open(&journal, folder, true, err);
+    name_next_run(&journal, run->name);
+    status = status ? status : list_run(run, err);
+    for (size_t i = 0; i < run->n && !status; i++) {
+        if (i == 0 || strcmp(run->items[i].folder, run->items[i - 1].folder) != 0) {
+            ica_disk_remember(run->items[i].folder, ICA_DISK_ORIGIN);
+        }
+    }
+    if (!status && run->n > 0) {
+        status = ica_move_journal_add(&journal, run->items, run->n, err);
+        status = status ? status : set_pending(folder, true, err);
+        status = status ? status : move_in(run->moves, run->items, run->checked, run->n, err);
+    }
+    ica_move_journal_close(&journal);
+    return status;
+}
+
+static enum ica_status rehearse_run(struct run *run, struct ica_error *err)
+{
+    enum ica_status status = list_run(run, err);
+    for (size_t i = 0; i < run->n && !status; i++) {
+        char *to = ica_path_below(run->moves->folder, run->items[i].to);
+        status = to ? ICA_OK : ica_error_nomem(err, "a path");
+        if (to) {
+            run->moves->visit(run->moves->context, run->checked[i].source, to);
+        }
+        free(to);
+    }
+    return status;
 }
 
 enum ica_status ica_folder_moves_run(struct ica_photo_moves *moves, struct ica_folder_plan *plan,
                                      struct ica_error *err)
 {
-    if (plan->n_files == 0) {
-        return ICA_OK;
-    }
-    struct run run = {.moves = moves};
-    struct ica_move_journal journal;
-    enum ica_status status = ica_move_journal_open(&journal, moves->folder, true, err);
-    (void)snprintf(run.name, sizeof run.name, RUN_PREFIX "%zu", journal.n_moves);
-    status = status ? status : ica_folder_moves_list(moves, plan, add_move, &run, err);
-    if (!status && run.n > 0) {
-        status = ica_move_journal_add(&journal, run.items, run.n, err);
-        status = status ? status : set_pending(moves->folder, true, err);
-        status = status ? status : move_in(moves, run.items, run.n, false, err);
-    }
-    ica_move_journal_close(&journal);
+    struct run run = {.moves = moves, .plan = plan};
+    enum ica_status status = plan->n_files == 0  ? ICA_OK
+                             : moves->is_dry_run ? rehearse_run(&run, err)
+                                                 : make_run(&run, err);
     ica_scratch_clear(&run.texts);
     free(run.items);
-    return status;
-}
-
-/* Where the entries of the last run begin; `*end` gets where they end. Collections may have added
- * others. */
-static size_t find_last_run(const struct ica_move_journal *journal, size_t *end)
-{
-    const struct ica_move *all = journal->moves;
-    *end = journal->n_moves;
-    while (*end > 0 && !ica_text_starts_with(all[*end - 1].collection, RUN_PREFIX)) {
-        --*end;
-    }
-    size_t first = *end;
-    while (first > 0 && strcmp(all[first - 1].collection, all[*end - 1].collection) == 0) {
-        first--;
-    }
-    return first;
-}
-
-enum ica_status ica_folder_moves_resume(struct ica_photo_moves *moves, struct ica_error *err)
-{
-    struct ica_move_journal journal;
-    size_t end = 0;
-    enum ica_status status = ica_move_journal_open(&journal, moves->folder, true, err);
-    size_t first = find_last_run(&journal, &end);
-    if (!status) {
-        status = first < end ? move_in(moves, journal.moves + first, end - first, true, err)
-                             : set_pending(moves->folder, false, err);
-    }
-    ica_move_journal_close(&journal);
+    free(run.checked);
     return status;
 }
 
 /* ---- Moving back ---- */
 
-struct undoing {
-    struct ica_photo_moves *moves;
-    ica_visit_move *visit;
-    void *context;
-    struct ica_found_list files; /* all in the folder, by name; listed when first needed */
-    bool has_files;
-};
-
-static int by_name(const void *a, const void *b)
+static void mark_as_tried(struct ica_move_journal *journal, const char *name, const char *tried)
 {
-    return strcmp(ica_path_name(((const struct ica_found *)a)->path),
-                  ica_path_name(((const struct ica_found *)b)->path));
-}
-
-/* Where the file is now that the user has renamed its folder, or moved it to another; or NULL. */
-static const char *find_elsewhere(struct undoing *self, const struct ica_move *move)
-{
-    struct ica_found_list *files = &self->files;
-    if (!self->has_files) {
-        const struct ica_walk_options options = {.recursive = true, .max_files = MAX_FILES};
-        char *folder = (char *)(uintptr_t)self->moves->folder;
-        self->has_files = true;
-        if (!ica_walk(&options, &folder, 1, files, NULL) && files->n_items > 0) {
-            qsort(files->items, files->n_items, sizeof *files->items, by_name);
+    for (size_t i = 0; i < journal->n_moves; i++) {
+        if (is_of_run(&journal->moves[i], name)) {
+            journal->moves[i].collection = tried;
         }
     }
-    const struct ica_found wanted = {.path = (char *)(uintptr_t)move->to};
-    size_t i = 0;
-    ICA_LOWER_BOUND(i, files->n_items, k, by_name(&files->items[k], &wanted) < 0);
-    for (; i < files->n_items && by_name(&files->items[i], &wanted) == 0; i++) {
-        const char *path = files->items[i].path;
-        if (ica_path_is_within(path, self->moves->folder) && !check_may_move(path, NULL) &&
-            ica_file_has_hash(path, move->sha256)) {
-            return path;
+}
+
+/* `tried` gets the name that the rest of the run has afterwards; the journal borrows it. */
+static enum ica_status undo_last_run(struct ica_photo_moves *moves,
+                                     struct ica_move_journal *journal, char tried[RUN_NAME_SIZE],
+                                     struct ica_error *err)
+{
+    size_t end = journal->n_moves;
+    for (size_t first = find_last_run(journal->moves, &end); first < end;
+         end = first, first = find_last_run(journal->moves, &end)) {
+        const char *name = journal->moves[first].collection;
+        const struct ica_undo_order order = {is_of_run, name, NULL};
+        moves->n_failed = 0; /* what a later run has left is no failure of this one */
+        enum ica_status status =
+            moves->is_dry_run ? ICA_OK : check_trusted(moves->folder, journal, name, err);
+        status = status || moves->is_dry_run ? status : set_pending(moves->folder, false, err);
+        status = status ? status : ica_moves_undo_chosen(moves, journal, &order, err);
+        bool is_first_try = !strstr(name, TRIED_SUFFIX);
+        if (!status && is_first_try) {
+            (void)snprintf(tried, RUN_NAME_SIZE, "%.40s" TRIED_SUFFIX, name);
+            mark_as_tried(journal, name, tried);
+        }
+        if (status || is_first_try || moves->n_photos + moves->n_related > 0) {
+            return status;
         }
     }
-    return NULL;
+    return ICA_OK;
 }
 
-/* Remove what a killed copy has left beside the file at `path`, and then, as far as they are empty,
- * its folders after the first `kept` bytes. */
-static void tidy_beside(const char *path, size_t kept)
+enum ica_status ica_folder_moves_undo(struct ica_photo_moves *moves, struct ica_error *err)
 {
-    char folder[PATH_MAX];
-    (void)snprintf(folder, sizeof folder, "%.*s", (int)(ica_path_name(path) - path), path);
-    int fd = open(folder, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
-    if (fd >= 0) {
-        ica_copy_clean(fd);
-        (void)close(fd);
-    }
-    for (char *slash; (slash = strrchr(folder, '/')) && (size_t)(slash - folder) > kept;) {
-        *slash = 0;
-        (void)rmdir(folder);
-    }
-}
-
-static enum ica_status undo(struct undoing *self, const struct ica_move *move)
-{
-    struct ica_error failure = {0};
-    struct ends ends;
-    enum ica_status status = find_ends(self->moves->folder, move, &ends, &failure);
-    const char *away = ends.away;
-    if (!status && !ica_path_exists(away) && !ica_file_has_hash(ends.home, move->sha256)) {
-        const char *found = find_elsewhere(self, move);
-        away = found ? found : away;
-    }
-    if (!status && self->visit && ica_path_exists(away)) {
-        self->visit(self->context, away, ends.home);
-    } else if (!status && !self->visit) {
-        status = transfer(self->moves, away, ends.home, move->sha256, move->is_related, &failure);
-        tidy_beside(away, strlen(self->moves->folder));
-    }
-    if (status && status != ICA_ECANCELLED) {
-        ica_photo_moves_fail(self->moves, away ? away : move->to, &failure);
-    }
-    free(ends.home);
-    free(ends.away);
-    return status;
-}
-
-/* The entries that are not undone stay in the journal, but for files that are gone. */
-static void undo_last_run(struct undoing *self, struct ica_move_journal *journal, size_t first,
-                          size_t end)
-{
-    size_t n_left = first;
-    bool is_photo_back = true; /* related files must not turn up beside another photo */
-    for (size_t i = first; i < journal->n_moves; i++) {
-        const struct ica_move move = journal->moves[i];
-        bool is_tried = i < end && (!move.is_related || is_photo_back) &&
-                        ica_monitor_step(self->moves->monitor, "moving", i - first, end - first);
-        enum ica_status status = is_tried ? undo(self, &move) : ICA_ECANCELLED;
-        bool is_settled = !status || status == ICA_ENOTFOUND;
-        is_photo_back = move.is_related ? is_photo_back : is_settled;
-        if (!is_settled) {
-            journal->moves[n_left++] = move;
-        }
-    }
-    journal->n_moves = n_left;
-}
-
-enum ica_status ica_folder_moves_undo(struct ica_photo_moves *moves, ica_visit_move *visit,
-                                      void *context, struct ica_error *err)
-{
-    struct undoing self = {.moves = moves, .visit = visit, .context = context};
     struct ica_move_journal journal;
-    size_t end = 0;
+    char tried[RUN_NAME_SIZE] = "";
     enum ica_status status = ica_move_journal_open(&journal, moves->folder, false, err);
-    size_t first = find_last_run(&journal, &end);
+    const size_t n_before = journal.n_moves;
+    size_t end = n_before;
+    size_t first = find_last_run(journal.moves, &end);
     if (status ? status == ICA_ENOTFOUND : first == end) {
         status = ica_error_set(err, ICA_ENOTFOUND, "No file was moved to %.300s by `cluster`.",
                                moves->folder);
     }
-    status = status || visit ? status : set_pending(moves->folder, false, err);
-    if (!status) {
-        undo_last_run(&self, &journal, first, end);
-        status = visit
-                     ? ICA_OK
-                     : ica_move_journal_replace(moves->folder, journal.moves, journal.n_moves, err);
+    status = status ? status : undo_last_run(moves, &journal, tried, err);
+    if (!moves->is_dry_run && (*tried || journal.n_moves < n_before)) {
+        enum ica_status saved = ica_move_journal_save(&journal, moves->folder, status ? NULL : err);
+        status = status ? status : saved;
     }
     ica_move_journal_close(&journal);
-    ica_found_list_clear(&self.files);
-    return status || ica_monitor_step(moves->monitor, "moving", end - first, end - first)
-               ? status
-               : ica_error_set(err, ICA_ECANCELLED, "The work was cancelled.");
+    return status;
 }

@@ -8,12 +8,15 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/file.h>
+#include <sys/stat.h>
 #include <unistd.h>
 
 #include "base/file_io.h"
 #include "base/memory.h"
 #include "base/percent_encoding.h"
+#include "exports/companions.h"
 #include "exports/confined_path.h"
+#include "exports/copy_file.h"
 
 #define HEADER    "image-cluster-ai moves 1\n"
 #define MAX_BYTES ((size_t)1 << 30)
@@ -72,6 +75,16 @@ char *ica_move_path(const char *folder, const char *name)
     return path;
 }
 
+size_t ica_moves_shot_length(const struct ica_move moves[], size_t n)
+{
+    size_t length = 1;
+    while (length < n && length <= ICA_MAX_COMPANIONS && moves[length].is_related &&
+           strcmp(moves[length].collection, moves[0].collection) == 0) {
+        length++;
+    }
+    return length;
+}
+
 /* ---- Writing ---- */
 
 static enum ica_status append_field(struct ica_buffer *out, const char *text, char end,
@@ -119,17 +132,19 @@ enum ica_status ica_move_journal_add(struct ica_move_journal *journal,
     return status ? ica_error_prefix(err, status, "Move journal: ") : ICA_OK;
 }
 
-enum ica_status ica_move_journal_replace(const char *folder, const struct ica_move moves[],
-                                         size_t n, struct ica_error *err)
+enum ica_status ica_move_journal_save(struct ica_move_journal *journal, const char *folder,
+                                      struct ica_error *err)
 {
+    ica_file_release(journal->fd); /* an SMB server may refuse to replace a file that is open */
+    journal->fd = -1;
     char *path = ica_file_path(folder, ICA_MOVE_JOURNAL_NAME);
     if (!path) {
         return ica_error_nomem(err, "a path");
     }
     struct ica_buffer text = {.max_bytes = MAX_BYTES};
     enum ica_status status = ica_buffer_append_text(&text, HEADER, err);
-    status = status ? status : append_moves(&text, moves, n, err);
-    if (!status && n > 0) {
+    status = status ? status : append_moves(&text, journal->moves, journal->n_moves, err);
+    if (!status && journal->n_moves > 0) {
         status = ica_file_replace(path, text.data, text.size, err);
     } else if (!status && unlink(path)) {
         status = ica_error_set_errno(err, errno);
@@ -150,18 +165,34 @@ static const char *missing_end(const struct ica_buffer *text)
     return text->data[text->size - 1] == '\n' ? "" : "\n";
 }
 
+static bool is_locked_by_another(int fd)
+{
+    return flock(fd, LOCK_EX | LOCK_NB) && errno == EWOULDBLOCK;
+}
+
+/* The folder's lock holds while the file is replaced, and the file's reaches other machines. On an
+ * SMB share, a locked file can be read only through the descriptor that has the lock: flock(2). */
 static enum ica_status open_file(struct ica_move_journal *journal, const char *path, bool creates,
                                  struct ica_error *err)
 {
-    int flags = O_RDWR | O_APPEND | O_NOFOLLOW | O_CLOEXEC | (creates ? O_CREAT : 0);
-    journal->fd = open(path, flags, 0666);
-    if (journal->fd < 0) {
+    journal->folder_fd = ica_parent_folder_open(path);
+    if (journal->folder_fd < 0) {
         return ica_error_set_errno(err, errno);
     }
-    if (flock(journal->fd, LOCK_EX | LOCK_NB) && errno == EWOULDBLOCK) {
+    bool is_busy = is_locked_by_another(journal->folder_fd);
+    int flags = O_RDWR | O_APPEND | O_NOFOLLOW | O_CLOEXEC | (creates ? O_CREAT : 0);
+    journal->fd = is_busy ? -1 : open(path, flags, 0666);
+    if (is_busy || (journal->fd >= 0 && is_locked_by_another(journal->fd))) {
         return ica_error_set(err, ICA_EBUSY, "Another process is moving files.");
     }
-    enum ica_status status = ica_file_read(path, &journal->text, err);
+    struct stat facts;
+    if (journal->fd < 0 || fstat(journal->fd, &facts)) {
+        return ica_error_set_errno(err, errno);
+    }
+    journal->is_own = facts.st_uid == geteuid();
+    enum ica_status status = S_ISREG(facts.st_mode)
+                                 ? ica_file_read_rest(journal->fd, &journal->text, err)
+                                 : ica_error_set(err, ICA_EINVALID, "Not a regular file.");
     if (status) {
         return status;
     }
@@ -173,7 +204,7 @@ static enum ica_status open_file(struct ica_move_journal *journal, const char *p
 enum ica_status ica_move_journal_open(struct ica_move_journal *journal, const char *folder,
                                       bool creates, struct ica_error *err)
 {
-    *journal = (struct ica_move_journal){.fd = -1};
+    *journal = ICA_CLOSED_JOURNAL;
     ica_buffer_init(&journal->text, MAX_BYTES);
     char *path = ica_file_path(folder, ICA_MOVE_JOURNAL_NAME);
     if (!path) {
@@ -193,7 +224,8 @@ enum ica_status ica_move_journal_open(struct ica_move_journal *journal, const ch
 void ica_move_journal_close(struct ica_move_journal *journal)
 {
     ica_file_release(journal->fd);
+    ica_file_release(journal->folder_fd);
     ica_buffer_clear(&journal->text);
     free(journal->moves);
-    *journal = (struct ica_move_journal){.fd = -1};
+    *journal = ICA_CLOSED_JOURNAL;
 }

@@ -30,10 +30,14 @@ struct ica_move {
 
 struct ica_move_journal {
     int fd;
+    int folder_fd;
+    bool is_own; /* the file belongs to this user */
     struct ica_buffer text;
     struct ica_move *moves; /* owned; the entries read on opening, oldest first */
     size_t n_moves;
 };
+
+#define ICA_CLOSED_JOURNAL ((struct ica_move_journal){.fd = -1, .folder_fd = -1})
 
 /* Open, lock and read the journal of `folder`. `creates` makes both if they are missing. Close it
  * even on failure: ICA_ENOTFOUND, ICA_EBUSY, ICA_EINVALID (unknown format), or a file system
@@ -46,14 +50,18 @@ enum ica_status ica_move_journal_add(struct ica_move_journal *journal,
                                      const struct ica_move moves[], size_t n,
                                      struct ica_error *err) ICA_MUST_CHECK;
 
-/* Rewrite the open journal of `folder` to hold `moves`; delete it if `n` is 0. */
-enum ica_status ica_move_journal_replace(const char *folder, const struct ica_move moves[],
-                                         size_t n, struct ica_error *err) ICA_MUST_CHECK;
+/* Rewrite the open journal of `folder` to hold what is left in its `moves`; delete it if that is
+ * nothing. It can then only be closed. */
+enum ica_status ica_move_journal_save(struct ica_move_journal *journal, const char *folder,
+                                      struct ica_error *err) ICA_MUST_CHECK;
 
 void ica_move_journal_close(struct ica_move_journal *journal);
 
 /* The owned path of a journal's `name` below `folder`; NULL if it leads elsewhere. Anyone may have
  * edited the journal, so its paths are checked against directory traversal. */
 char *ica_move_path(const char *folder, const char *name);
+
+/* How many of the `n` entries, at least one, are the first photo and its related files. */
+size_t ica_moves_shot_length(const struct ica_move moves[], size_t n);
 
 #endif

@@ -4,6 +4,7 @@
 #include "exports/moves/photo_moves.h"
 
 #include <errno.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -12,12 +13,15 @@
 #include "base/file_io.h"
 #include "base/memory.h"
 #include "base/text.h"
+#include "domain/clustering/index_sort.h"
 #include "exports/companions.h"
 #include "exports/confined_path.h"
-#include "exports/copy_file.h"
 #include "exports/copy_inspection.h"
+#include "exports/copy_names.h"
 #include "exports/moves/absent_disk.h"
-#include "exports/moves/move_journal.h"
+#include "exports/moves/move_undo.h"
+#include "exports/moves/staying_files.h"
+#include "support/files/folders.h"
 
 enum ica_status ica_target_check(const struct ica_collections *collections,
                                  const struct ica_collection *collection, const char *target,
@@ -53,18 +57,7 @@ static enum ica_status check_goes_on(const struct ica_photo_moves *moves, struct
                : ica_error_set(err, ICA_ECANCELLED, "The work was cancelled.");
 }
 
-void ica_photo_moves_fail(struct ica_photo_moves *moves, const char *path,
-                          const struct ica_error *failure)
-{
-    moves->report(moves->context, path, failure);
-    if (moves->n_failed++ == 0) {
-        moves->first_failure = failure->status;
-    }
-}
-
 /* ---- Moving photos out ----------------------------------------------------------------------- */
-
-#define MAX_FILES (1 + ICA_MAX_COMPANIONS)
 
 struct mover {
     struct ica_photo_moves *moves;
@@ -72,17 +65,17 @@ struct mover {
     char *folder; /* owned; the collection's folder, with links resolved */
     char **paths; /* owned; one per image of the snapshot */
     struct ica_companions companions;
-    struct ica_target_folder target;
+    struct ica_stay_rules rules;
     struct ica_move_journal journal;
+    struct ica_copy_folder destination; /* the folder below the target that is being filled */
+    const char *last_path;              /* of the photo that it was opened for */
 };
 
 /* A photo and the related files that go with it. */
 struct plan {
-    size_t n;
-    const char *sources[MAX_FILES];
-    char *targets[MAX_FILES]; /* owned */
-    char hashes[MAX_FILES][ICA_SHA256_TEXT_SIZE];
-    struct ica_move moves[MAX_FILES];
+    struct ica_moved_shot shot;
+    char hashes[1 + ICA_MAX_COMPANIONS][ICA_SHA256_TEXT_SIZE];
+    struct ica_move entries[1 + ICA_MAX_COMPANIONS];
 };
 
 static const struct ica_collection_image *image_of(const struct mover *mover, size_t image)
@@ -142,7 +135,7 @@ static enum ica_status check_marks(const struct mover *mover, struct ica_spare_p
 static enum ica_status check_destination(const struct mover *mover, const char *name,
                                          struct ica_error *err)
 {
-    char *path = ica_file_path(mover->target.path, name);
+    char *path = ica_file_path(mover->moves->folder, name);
     enum ica_status status =
         path ? ica_target_check(mover->moves->collections, &mover->snapshot->collection, path, err)
              : ica_error_nomem(err, "a path");
@@ -150,44 +143,63 @@ static enum ica_status check_destination(const struct mover *mover, const char *
     return status;
 }
 
-/* Add the file `source`, which is to be called `name` below the target. */
+static void close_destination(struct mover *mover)
+{
+    ica_file_release(mover->destination.fd);
+    ica_taken_names_clear(&mover->destination.names);
+    mover->destination =
+        (struct ica_copy_folder){.fd = -1, .keeps_names = true, .never_reuses = true};
+    mover->last_path = NULL;
+}
+
+/* Open the folder that the image at the relative `path` goes to, unless it is open. */
+static enum ica_status open_destination(struct mover *mover, const char *path,
+                                        struct ica_error *err)
+{
+    if (mover->last_path && ica_path_compare_folders(mover->last_path, path) == 0) {
+        return ICA_OK;
+    }
+    close_destination(mover);
+    struct ica_copy_folder *destination = &mover->destination;
+    enum ica_status status = check_destination(mover, path, err);
+    status = status ? status
+                    : ica_confined_folder_open(mover->moves->folder, path, &destination->fd, err);
+    status = status ? status : ica_copy_folder_read(destination, err);
+    mover->last_path = status ? NULL : path;
+    if (!status) {
+        char origin[2 * PATH_MAX];
+        (void)snprintf(origin, sizeof origin, "%s/%.*s", mover->folder,
+                       (int)ica_path_folder_length(path), path);
+        ica_disk_remember(origin, ICA_DISK_ORIGIN);
+    }
+    return status;
+}
+
+/* Add the file `source`, which is to be called `name` in the open destination. */
 static enum ica_status plan_file(struct mover *mover, struct plan *plan, const char *source,
                                  const char *name, struct ica_error *err)
 {
-    size_t i = plan->n;
-    enum ica_status status = check_destination(mover, name, err);
-    status = status ? status : ica_file_hash(source, plan->hashes[i], err);
-    status = status ? status : ica_confined_path(&mover->target, name, "", &plan->targets[i], err);
-    if (status) {
-        return status;
-    }
-    plan->sources[i] = source;
-    plan->moves[plan->n++] = (struct ica_move){
-        .is_related = i > 0,
-        .collection = mover->snapshot->collection.id,
-        .folder = mover->snapshot->collection.folder,
-        .from = source + strlen(mover->folder) + 1,
-        .to = plan->targets[i] + strlen(mover->target.path) + 1,
-        .sha256 = plan->hashes[i],
-    };
-    return ICA_OK;
-}
-
-/* Related file `i` follows the photo's new name, which may have gained a number. */
-static enum ica_status plan_related(struct mover *mover, struct plan *plan,
-                                    const struct ica_photo_set *set, size_t i,
-                                    struct ica_error *err)
-{
-    const char *photo = plan->moves[0].to;
-    const char *own = set->paths[i] + strlen(mover->folder) + 1;
-    size_t stem = strlen(photo) - ica_size_min(strlen(set->suffixes[0]), strlen(photo));
-    char *name = NULL;
-    if (asprintf(&name, "%.*s%s", (int)stem, photo, set->suffixes[i]) < 0) {
+    const char *target = mover->moves->folder;
+    const char *from = source + strlen(mover->folder) + 1;
+    size_t i = plan->shot.n;
+    char *to = NULL;
+    enum ica_status status = ica_file_hash(source, plan->hashes[i], err);
+    if (!status &&
+        asprintf(&to, "%s/%.*s%s", target, (int)ica_path_folder_length(from), from, name) < 0) {
         return ica_error_nomem(err, "a path");
     }
-    enum ica_status status =
-        plan_file(mover, plan, set->paths[i], i == set->marked ? own : name, err);
-    free(name);
+    status = status ? status
+                    : ica_shot_add(&plan->shot, ica_text_copy(source), to, plan->hashes[i], err);
+    if (!status) {
+        plan->entries[i] = (struct ica_move){
+            .is_related = i > 0,
+            .collection = mover->snapshot->collection.id,
+            .folder = mover->snapshot->collection.folder,
+            .from = from,
+            .to = to + strlen(target) + 1,
+            .sha256 = plan->hashes[i],
+        };
+    }
     return status;
 }
 
@@ -200,45 +212,38 @@ static bool is_in_set(const struct ica_photo_set *set, const char *path)
     return i < set->n;
 }
 
+static enum ica_status check_may_move(struct mover *mover, struct ica_spare_photo spare,
+                                      const struct ica_photo_set *set, struct ica_error *err)
+{
+    struct ica_stay stay;
+    enum ica_status status =
+        ica_stay_find(&mover->rules, set->paths[0], strlen(mover->folder), &stay, err);
+    status = status ? status : ica_stay_explain(stay, err);
+    status = status ? status : check_pair(mover, spare, err);
+    return status ? status : check_marks(mover, spare, set, err);
+}
+
+/* Files that photos share go with the last one. */
 static enum ica_status plan_photo(struct mover *mover, struct plan *plan,
                                   struct ica_spare_photo spare, struct ica_error *err)
 {
-    struct ica_photo_set set = ica_related_files_of(&mover->companions, mover->paths[spare.image]);
+    const struct ica_photo_set set =
+        ica_related_files_of(&mover->companions, mover->paths[spare.image]);
     struct ica_photo_set kept = {0};
     if (spare.keeper != SIZE_MAX) {
         kept = ica_related_files_of(&mover->companions, mover->paths[spare.keeper]);
     }
-    enum ica_status status = ica_path_check_outside_library(set.paths[0], err);
-    status = status ? status : check_pair(mover, spare, err);
-    status = status ? status : check_marks(mover, spare, &set, err);
-    if (!status) {
-        status = plan_file(mover, plan, set.paths[0], image_of(mover, spare.image)->path, err);
-    }
-    for (size_t i = 1; i < set.n && !status; i++) {
-        struct ica_copy_facts st = {0};
-        ica_copy_inspect(set.paths[i], NULL, &st);
-        if (!st.is_link && !ica_photo_set_shares(&set, i) && !is_in_set(&kept, set.paths[i])) {
-            status = plan_related(mover, plan, &set, i, err);
-        }
+    struct ica_copy_names names;
+    plan->shot.stamp = ica_file_stamp(set.paths[0]);
+    enum ica_status status = check_may_move(mover, spare, &set, err);
+    status = status ? status : open_destination(mover, image_of(mover, spare.image)->path, err);
+    status = status ? status : ica_copy_folder_name(&mover->destination, &set, &names, err);
+    for (size_t i = 0; i < set.n && !status; i++) {
+        bool stays = i > 0 && (ica_path_is_link(set.paths[i]) || ica_photo_set_shares(&set, i) ||
+                               is_in_set(&kept, set.paths[i]));
+        status = stays ? ICA_OK : plan_file(mover, plan, set.paths[i], names.names[i], err);
     }
     return status;
-}
-
-/* The photo first: if it stays, so do the others. Files that photos share go with the last one. */
-static void execute_plan(struct mover *mover, const struct plan *plan)
-{
-    for (size_t i = 0; i < plan->n; i++) {
-        struct ica_error failure = {0};
-        if (!ica_move_file(plan->sources[i], plan->targets[i], mover->moves->monitor, &failure)) {
-            continue;
-        }
-        ica_photo_moves_fail(mover->moves, plan->moves[i].from, &failure);
-        if (i == 0) {
-            return;
-        }
-    }
-    mover->moves->n_photos++;
-    ica_companions_forget(&mover->companions, plan->sources[0]);
 }
 
 /* Fails only if no further photo can be moved either. */
@@ -249,19 +254,19 @@ static enum ica_status move_photo(struct mover *mover, struct ica_spare_photo sp
     struct ica_error failure = {0};
     enum ica_status status = check_goes_on(mover->moves, err);
     if (!status && mover->journal.fd < 0) {
-        status = ica_move_journal_open(&mover->journal, mover->target.path, true, err);
+        status = ica_move_journal_open(&mover->journal, mover->moves->folder, true, err);
     }
-    if (!status && plan_photo(mover, &plan, spare, &failure)) {
+    if (status) {
+        return status;
+    }
+    bool stays = plan_photo(mover, &plan, spare, &failure) != ICA_OK;
+    status = stays ? ICA_OK : ica_move_journal_add(&mover->journal, plan.entries, plan.shot.n, err);
+    if (stays || (!status && ica_shot_move(mover->moves, &plan.shot, &failure))) {
         ica_photo_moves_fail(mover->moves, image_of(mover, spare.image)->path, &failure);
     } else if (!status) {
-        status = ica_move_journal_add(&mover->journal, plan.moves, plan.n, err);
-        if (!status) {
-            execute_plan(mover, &plan);
-        }
+        ica_companions_forget(&mover->companions, mover->paths[spare.image]);
     }
-    for (size_t i = 0; i < plan.n; i++) {
-        free(plan.targets[i]);
-    }
+    ica_shot_clear(&plan.shot);
     return status;
 }
 
@@ -288,7 +293,8 @@ static void mover_clear(struct mover *mover)
     ica_texts_free(mover->paths, mover->snapshot->images->n);
     free(mover->folder);
     ica_companions_clear(&mover->companions);
-    ica_target_folder_clear(&mover->target);
+    ica_stay_rules_clear(&mover->rules);
+    close_destination(mover);
     ica_move_journal_close(&mover->journal);
 }
 
@@ -300,6 +306,19 @@ static enum ica_status check_move_out(const struct ica_photo_moves *moves, struc
                                      moves->folder, err);
 }
 
+struct spare_list {
+    const struct ica_spare_photo *photos;
+    const struct ica_collection_image *images;
+};
+
+/* So that each folder of the target is read once. */
+static int by_folder(const void *context, size_t a, size_t b)
+{
+    const struct spare_list *list = context;
+    return ica_path_compare_folders(list->images[list->photos[a].image].path,
+                                    list->images[list->photos[b].image].path);
+}
+
 enum ica_status ica_photos_move_out(struct ica_photo_moves *moves,
                                     const struct ica_spare_photo spare[], size_t n,
                                     struct ica_error *err)
@@ -307,15 +326,26 @@ enum ica_status ica_photos_move_out(struct ica_photo_moves *moves,
     struct mover mover = {
         .moves = moves,
         .snapshot = moves->snapshot,
-        .target = {.path = moves->folder, .has_local_names = true},
-        .journal.fd = -1,
+        .rules = {.takes_catalogued = moves->takes_catalogued, .trusts_input_folders = true},
+        .journal = ICA_CLOSED_JOURNAL,
+        .destination.fd = -1,
     };
-    enum ica_status status = check_move_out(moves, err);
-    status = status || n == 0 ? status : ica_disk_check_target(moves, err);
-    status = status ? status : find_files(&mover, err);
-    for (size_t i = 0; i < n && !status; i++) {
-        status = move_photo(&mover, spare[i], err);
+    struct ica_scratch memory = {0};
+    const struct spare_list list = {spare, moves->snapshot->images->items};
+    const size_t *order = ica_index_order(n, by_folder, &list, &memory);
+    enum ica_status status =
+        order ? check_move_out(moves, err) : ica_error_nomem(err, "the images");
+    if (!status && n > 0) {
+        status = ica_disk_check(moves->folder, ICA_DISK_MOVE_TARGET, err);
     }
+    if (!status && n > 0) {
+        ica_disk_remember(moves->folder, ICA_DISK_MOVE_TARGET);
+        status = find_files(&mover, err);
+    }
+    for (size_t i = 0; i < n && order && !status; i++) {
+        status = move_photo(&mover, spare[order[i]], err);
+    }
+    ica_scratch_clear(&memory);
     mover_clear(&mover);
     return status;
 }
@@ -354,56 +384,21 @@ enum ica_status ica_photos_move_aside(struct ica_photo_moves *moves, struct ica_
 
 /* ---- Moving photos back ---------------------------------------------------------------------- */
 
-static enum ica_status restore_file(struct ica_photo_moves *moves, const struct ica_move *move,
-                                    const char *away, const char *home, struct ica_error *err)
+static bool belongs_to(const struct ica_move *move, const void *context)
 {
-    bool is_away = ica_file_has_hash(away, move->sha256);
-    /* It was never moved, or is back already; a move between disks may have left both. */
-    if (ica_path_exists(home) &&
-        (!ica_path_exists(away) || ica_file_has_hash(home, move->sha256))) {
-        return ICA_OK;
-    }
-    if (!is_away) {
-        return ica_path_exists(away)
-                   ? ica_error_set(err, ICA_ECONFLICT, "It has changed since it was moved.")
-                   : ica_error_set(err, ICA_ENOTFOUND, "It is no longer there.");
-    }
-    enum ica_status status = ica_move_file(away, home, moves->monitor, err);
-    moves->n_photos += !status && !move->is_related;
-    return status;
-}
-
-/* Move one file back, if the collection's folder still has that inode. True on success. */
-static bool undo(struct ica_photo_moves *moves, const struct ica_move *move, uint64_t inode)
-{
-    struct ica_error failure = {0};
-    if (ica_file_stamp(moves->snapshot->collection.folder).inode != inode) {
-        (void)ica_error_set(&failure, ICA_ENOTFOUND, "The collection's disk is no longer mounted.");
-        ica_photo_moves_fail(moves, move->to, &failure);
-        return false;
-    }
-    char *away = ica_move_path(moves->folder, move->to);
-    char *home = ica_move_path(moves->snapshot->collection.folder, move->from);
-    enum ica_status status =
-        away && home ? restore_file(moves, move, away, home, &failure)
-                     : ica_error_set(&failure, ICA_EINVALID,
-                                     "Its path in the journal points outside the folder.");
-    if (status) {
-        ica_photo_moves_fail(moves, move->to, &failure);
-    }
-    free(away);
-    free(home);
-    return !status;
-}
-
-static bool belongs_to(const struct ica_move *move, const struct ica_collection *collection)
-{
+    const struct ica_collection *collection = context;
     return strcmp(move->collection, collection->id) == 0 ||
            strcmp(move->folder, collection->folder) == 0;
 }
 
-static enum ica_status check_disks(const struct ica_photo_moves *moves,
-                                   const struct ica_move_journal *journal, struct ica_error *err)
+static enum ica_status refuse_unknown(const struct ica_photo_moves *moves, struct ica_error *err)
+{
+    return ica_error_set(err, ICA_ENOTFOUND, "No file of this collection was moved to %.300s.",
+                         moves->folder);
+}
+
+static enum ica_status check_origins(const struct ica_photo_moves *moves,
+                                     const struct ica_move_journal *journal, struct ica_error *err)
 {
     const char **paths = ica_array_new(journal->n_moves, sizeof *paths);
     if (!paths) {
@@ -414,31 +409,10 @@ static enum ica_status check_disks(const struct ica_photo_moves *moves,
         paths[n] = journal->moves[i].from;
         n += belongs_to(&journal->moves[i], &moves->snapshot->collection);
     }
-    enum ica_status status = ica_disk_check_origins(moves, paths, n, err);
+    enum ica_status status =
+        n > 0 ? ica_disk_check_origins(moves, paths, n, err) : refuse_unknown(moves, err);
     free(paths);
     return status;
-}
-
-/* Undo this collection's moves. Failed moves and those of other collections are gathered at the
- * front of the journal's list; returns their count. */
-static size_t undo_all(struct ica_photo_moves *moves, struct ica_move_journal *journal,
-                       size_t *n_own)
-{
-    size_t n_left = 0;
-    uint64_t inode = ica_file_stamp(moves->snapshot->collection.folder).inode;
-    bool is_photo_back = true; /* related files must not turn up beside another photo */
-    for (size_t i = 0; i < journal->n_moves; i++) {
-        const struct ica_move move = journal->moves[i];
-        bool is_own = belongs_to(&move, &moves->snapshot->collection);
-        bool is_back = is_own && !check_goes_on(moves, NULL) &&
-                       (!move.is_related || is_photo_back) && undo(moves, &move, inode);
-        is_photo_back = move.is_related ? is_photo_back : is_back;
-        *n_own += is_own;
-        if (!is_back) {
-            journal->moves[n_left++] = move;
-        }
-    }
-    return n_left;
 }
 
 enum ica_status ica_photos_move_back(struct ica_photo_moves *moves, struct ica_error *err)
@@ -452,18 +426,17 @@ enum ica_status ica_photos_move_back(struct ica_photo_moves *moves, struct ica_e
         return ica_error_set(err, ICA_ENOTFOUND, "The folder %.300s is missing.", home);
     }
     struct ica_move_journal journal;
-    size_t n_own = 0;
     status = ica_move_journal_open(&journal, moves->folder, false, err);
-    status = status ? status : check_disks(moves, &journal, err);
-    size_t n_left = status ? 0 : undo_all(moves, &journal, &n_own);
-    if (n_own > 0) {
-        status = ica_move_journal_replace(moves->folder, journal.moves, n_left, err);
-    } else if (!status || (status == ICA_ENOTFOUND && journal.fd < 0)) {
-        status = ica_error_set(err, ICA_ENOTFOUND,
-                               "No file of this collection was moved to %.300s.", moves->folder);
+    status = status == ICA_ENOTFOUND ? refuse_unknown(moves, err) : status;
+    status = status ? status : check_origins(moves, &journal, err);
+    if (!status) {
+        const struct ica_undo_order order = {belongs_to, &moves->snapshot->collection, home};
+        status = ica_moves_undo_chosen(moves, &journal, &order, err);
+        enum ica_status saved = ica_move_journal_save(&journal, moves->folder, status ? NULL : err);
+        status = status ? status : saved;
     }
     ica_move_journal_close(&journal);
-    return status ? status : check_goes_on(moves, err);
+    return status;
 }
 
 size_t ica_photos_count_moved(const struct ica_collection *collection, const char *folder)

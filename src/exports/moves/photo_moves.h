@@ -5,27 +5,7 @@
 #define ICA_EXPORTS_MOVES_PHOTO_MOVES_H
 
 #include "application/collections/collections.h"
-#include "base/parallel.h"
-
-/* One move of any number of photos. The pointers are borrowed. */
-struct ica_photo_moves {
-    struct ica_collections *collections;
-    const struct ica_snapshot *snapshot;
-    const char *folder; /* where the photos go, or come back from */
-    const struct ica_monitor *monitor;
-    /* Called for each file that stays where it is. */
-    void (*report)(void *context, const char *path, const struct ica_error *failure);
-    void *context;
-
-    /* The outcome, which starts at zero. */
-    size_t n_photos;
-    size_t n_failed;
-    enum ica_status first_failure;
-};
-
-/* Report and count a file that stays where it is. */
-void ica_photo_moves_fail(struct ica_photo_moves *moves, const char *path,
-                          const struct ica_error *failure);
+#include "exports/moves/shot_moves.h"
 
 /* Indices of a snapshot's images. */
 struct ica_spare_photo {

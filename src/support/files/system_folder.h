@@ -16,13 +16,30 @@ bool ica_is_no_media_folder(const char *path);
 /* Whether `path` is the top of a library: a tree whose files another program's database lists. */
 bool ica_is_library_folder(const char *path);
 
+/* Whether `path` holds a catalogue, such as Lightroom's, that refers to ordinary photos below it.
+ */
+bool ica_is_catalogue_folder(const char *path);
+
+/* Whether `path` is the top of a version-controlled tree, or of a vault of notes. */
+bool ica_is_repository_folder(const char *path);
+
+/* Whether `path` is that, or the top of another tree whose files refer to its images by their
+ * paths: source code, a game, an application or a saved page. */
+bool ica_is_project_folder(const char *path);
+
 /* The file that marks a sorted folder where extended attributes cannot. */
 #define ICA_SORTED_MARK ".image-cluster-ai.sorted"
 
 /* Whether the folder `path` is marked as the output of `cluster`. */
 bool ica_is_sorted_folder(const char *path);
 
-/* Set or remove that mark; false on failure. */
-bool ica_sorted_folder_mark(const char *path, bool is_sorted);
+/* Whether that mark is an extended attribute, which downloads and ordinary archives do not carry.
+ */
+bool ica_has_sorted_attribute(const char *path);
+
+/* Set the mark, as an attribute if that is preferred and possible; false on failure. */
+bool ica_sorted_folder_mark(const char *path, bool prefers_attribute);
+
+void ica_sorted_folder_unmark(const char *path);
 
 #endif

@@ -23,9 +23,11 @@ json_t *ica_json_agreement(const struct ica_agreement *agreement)
 
 json_t *ica_json_model(const struct ica_model *model)
 {
+    const char *separator = *model->name ? "@" : ""; /* a result without images has no model */
     return json_pack("{s:o, s:s, s:s, s:s}", "id",
-                     json_sprintf("%s@%s", model->name, model->version), "name", model->name,
-                     "version", model->version, "weights_sha256", model->weights_sha256);
+                     json_sprintf("%s%s%s", model->name, separator, model->version), "name",
+                     model->name, "version", model->version, "weights_sha256",
+                     model->weights_sha256);
 }
 
 json_t *ica_json_merits(unsigned because)
