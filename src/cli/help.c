@@ -27,9 +27,10 @@ static const char overview[] = "\n" ICA_HELP_ABOUT "\nExamples:\n"
 
 static const char sources_text[] =
     "\nEnvironment and config file:\n"
-    "  Every option can also be set by an environment variable (ICA_MIN_SAMPLES for\n"
-    "  --min-samples) or in the config file (min-samples = 3). Flags override variables, which\n"
-    "  override the file. NO_COLOR=1 disables colours, and COLUMNS sets the width of tables.\n";
+    "  An option can also be set by an environment variable (ICA_MIN_SAMPLES for --min-samples)\n"
+    "  or in the config file (min-samples = 3), unless it is marked \"flag only\", as those that\n"
+    "  move or delete something are. Flags override variables, which override the file.\n"
+    "  NO_COLOR=1 disables colours, and COLUMNS sets the width of tables.\n";
 
 static const char exclude_text[] =
     "\nPatterns for --exclude:\n"
@@ -83,6 +84,9 @@ void ica_help_option_words(const struct ica_option *option, struct ica_writer *o
     if (*range || *fallback) {
         ica_write(out, " [%s%s%s%s]", range, *range && *fallback ? "; " : "",
                   *fallback ? "default " : "", fallback);
+    }
+    if (option->flag_only) {
+        ica_write_text(out, " [flag only]");
     }
     if (option->details) {
         ica_write_text(out, ". ");
@@ -184,6 +188,7 @@ static void append_common_options(struct ica_help_topic topic, struct ica_writer
         struct ica_option brief = *ica_option_find(topic.command, common[i].name);
         brief.help = common[i].help ? common[i].help : brief.help;
         brief.details = NULL;
+        brief.flag_only = false; /* the full help says so */
         append_option(&brief, out);
     }
     append_option(ica_option_find(topic.command, "help-all"), out);

@@ -1,7 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* The options that only the command line has; those of grouping are shared with the HTTP API
  * (application/runs/grouping_options.h). Whoever adds one writes a member of struct ica_settings
- * and a row here; parsing, environment, config file and help follow. */
+ * and a row here; parsing, environment, config file and help follow. An option that moves, deletes,
+ * replaces or accepts something is `flag_only`: a variable or a config file outlives the command
+ * that it was written for. */
 #include "application/collections/analysis/analysis.h"
 #include "cli/option.h"
 
@@ -159,6 +161,7 @@ const struct ica_option ica_options[] = {
      .help = "search the index as it is, without checking for changed files"},
     {.name = "forget-missing", .type = ICA_OPTION_FLAG, INTO(forget_missing),
      .commands = INDEX | COLLECTIONS, .group = "Search",
+     .flag_only = true,
      .help = "drop missing files even if nearly all are missing; by default they are kept, in case "
              "a disk is not mounted"},
     {.name = "index", .type = ICA_OPTION_TEXT, INTO(index),
@@ -185,9 +188,11 @@ const struct ica_option ica_options[] = {
      .help = "print only the paths of redundant duplicates, one per line"},
     {.name = "move-rest", .type = ICA_OPTION_TEXT, INTO(move_rest), .commands = COLLECTIONS,
      .group = "Collections", .argument = "DIR",
+     .flag_only = true,
      .help = "move redundant duplicates and their related files to the same paths under DIR"},
     {.name = "include-albums", .type = ICA_OPTION_FLAG, INTO(include_albums),
      .commands = COLLECTIONS, .group = "Collections",
+     .flag_only = true,
      .help = "count duplicates in album folders and in your groups as redundant too"},
     {.name = "split", .type = ICA_OPTION_TEXT, INTO(split), .commands = COLLECTIONS,
      .group = "Collections", .argument = "NAME", .help = "only this split of a dataset, such as train"},
@@ -209,14 +214,17 @@ const struct ica_option ica_options[] = {
              "photo's existing sidecar, or else uses full"},
     {.name = "accept", .type = ICA_OPTION_TEXT, INTO(accept), .commands = COLLECTIONS,
      .group = "Collections", .argument = "LIST",
+     .flag_only = true,
      .help = "set suggested photos aside: all takes those that are certain; a list of "
              "duplicates,bursts,bad_shots also takes those worth a look. No file is moved"},
     {.name = "move-to", .type = ICA_OPTION_TEXT, INTO(move_to), .commands = COLLECTIONS,
      .group = "Collections", .argument = "DIR",
+     .flag_only = true,
      .help = "move the photos that you set aside, and their related files, to the same paths under "
              "DIR"},
     {.name = "move-back", .type = ICA_OPTION_TEXT, INTO(move_back), .commands = COLLECTIONS,
      .group = "Collections", .argument = "DIR",
+     .flag_only = true,
      .help = "undo every move to DIR; no file is overwritten"},
     {.name = "share-collections", .type = ICA_OPTION_FLAG, INTO(share_collections),
      .commands = SERVE, .group = "Collections",
@@ -243,11 +251,13 @@ const struct ica_option ica_options[] = {
     {.name = "faces", .type = ICA_OPTION_CHOICE, INTO(faces),
      .commands = COLLECTIONS, .group = "Collections", .argument = "STATE",
      .fallback = "keep", .choices = faces_switches,
+     .flag_only = true,
      .help = "`on` finds the people in the photos from now on, and downloads the face models if "
              "needed; `off` deletes all faces and people"},
     {.name = "read-text", .type = ICA_OPTION_CHOICE, INTO(text_mode),
      .commands = COLLECTIONS, .group = "Collections", .argument = "MODE",
      .fallback = "keep", .choices = text_switches,
+     .flag_only = true,
      .help = "`auto` reads the text in screenshots and documents from now on, with Tesseract; "
              "`all` in every image; `off` deletes it"},
     {.name = "default-text", .type = ICA_OPTION_CHOICE, INTO(default_text),
@@ -414,12 +424,15 @@ const struct ica_option ica_options[] = {
      .help = "like --copy-to, but create symbolic links"},
     {.name = "move-to", .type = ICA_OPTION_TEXT, INTO(move_to), .commands = CLUSTER,
      .group = "Output", .argument = "DIR",
-     .help = "like --copy-to, but move the files; never taken from a variable or the config file"},
+     .flag_only = true,
+     .help = "like --copy-to, but move the files"},
     {.name = "move-back", .type = ICA_OPTION_TEXT, INTO(move_back), .commands = CLUSTER,
      .group = "Output", .argument = "DIR",
+     .flag_only = true,
      .help = "undo the last run of --move-to DIR; no file is overwritten"},
     {.name = "move-catalogued", .type = ICA_OPTION_FLAG, INTO(move_catalogued),
-     .commands = CLUSTER | COLLECTIONS, .flag_only = true, .group = "Output",
+     .commands = CLUSTER | COLLECTIONS, .group = "Output",
+     .flag_only = true,
      .help = "also move photos that a catalogue such as Lightroom's or Picasa's refers to"},
     {.name = "dry-run", .type = ICA_OPTION_FLAG, INTO(dry_run), .commands = CLUSTER,
      .group = "Output",
@@ -476,12 +489,15 @@ const struct ica_option ica_options[] = {
      .help = "give up within seconds if the server is unreachable, busy or unresponsive"},
     {.name = "trust", .type = ICA_OPTION_FLAG, INTO(trust),
      .commands = MODELS, .group = "Downloading and removing a model",
+     .flag_only = true,
      .help = "accept downloaded files that have no checksum in the manifest, without asking"},
     {.name = "force", .type = ICA_OPTION_FLAG, INTO(force),
      .commands = MODELS, .group = "Downloading and removing a model",
+     .flag_only = true,
      .help = "remove a model even if it is the default"},
     {.name = "force", .type = ICA_OPTION_FLAG, INTO(force),
      .commands = COLLECTIONS, .group = "Backups",
+     .flag_only = true,
      .help = "backup: replace an earlier backup in DIR; restore: accept a backup with missing "
              "files or a wrong checksum"},
     {.name = "from-blobs", .type = ICA_OPTION_TEXT, INTO(from_blobs),

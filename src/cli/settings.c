@@ -16,6 +16,7 @@
 #include "base/text_file.h"
 #include "base/word_list.h"
 #include "cli/command_table.h"
+#include "cli/console.h"
 #include "cli/option.h"
 #include "cli/output_file.h"
 #include "cli/store_location.h"
@@ -42,6 +43,9 @@ static enum ica_status take(struct reading *reading, const struct ica_option *op
                             struct ica_error *err)
 {
     if (option->flag_only && (source == SOURCE_ENVIRONMENT || source == SOURCE_FILE)) {
+        if (!reading->settings->quiet) {
+            ica_complain("%s is ignored: --%s counts only as a flag", origin, option->name);
+        }
         return ICA_OK;
     }
     uint8_t *known = &reading->sources[option->offset];
@@ -372,19 +376,6 @@ static enum ica_status check_like(const struct ica_settings *settings, struct ic
     return ICA_OK;
 }
 
-/* A variable or a config file that was meant for `collections` must not make `cluster` move files.
- */
-static void take_moves_from_flags(const struct reading *reading)
-{
-    struct ica_settings *settings = reading->settings;
-    if (reading->sources[offsetof(struct ica_settings, move_to)] != SOURCE_FLAG) {
-        settings->move_to = "";
-    }
-    if (reading->sources[offsetof(struct ica_settings, move_back)] != SOURCE_FLAG) {
-        settings->move_back = "";
-    }
-}
-
 static enum ica_status check_sorting(const struct ica_settings *settings, struct ica_error *err)
 {
     bool copies = *settings->copy_to || *settings->link_to;
@@ -478,7 +469,6 @@ enum ica_status ica_settings_read(struct ica_settings *settings, int argc, char 
         status ? status : ica_store_location_check(settings->collections, "--collections", err);
     status = status ? status : check_like(settings, err);
     if (!status && settings->command == ICA_COMMAND_CLUSTER) {
-        take_moves_from_flags(&reading);
         status = check_sorting(settings, err);
     }
     return status ? status : check_together(settings, err);

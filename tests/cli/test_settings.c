@@ -329,6 +329,30 @@ static void test_help(void **state)
     assert_string_equal(f->settings.paths[0], "cluster");
 }
 
+static void test_only_a_flag_moves_deletes_or_accepts(void **state)
+{
+    struct fixture *f = *state;
+    const struct ica_settings *settings = &f->settings;
+    write_config(f, "move-rest = out\nmove-back = out\naccept = all\ninclude-albums = yes\n"
+                    "faces = off\nread-text = off\nforce = yes\ntrust = yes\n");
+    assert_int_equal(setenv("ICA_MOVE_TO", "out", 1), 0);
+    assert_int_equal(setenv("ICA_MOVE_CATALOGUED", "1", 1), 0);
+    assert_int_equal(setenv("ICA_FORGET_MISSING", "1", 1), 0);
+    static const char *const lines[] = {"cluster -q in", "index -q", "models -q", "collections -q"};
+    for (size_t i = 0; i < sizeof lines / sizeof *lines; i++) {
+        assert_reads(f, lines[i]);
+        assert_false(*settings->move_to || *settings->move_rest || *settings->move_back);
+        assert_false(*settings->accept || settings->include_albums || settings->move_catalogued);
+        assert_false(settings->force || settings->trust || settings->forget_missing);
+    }
+    assert_int_equal(settings->faces, ICA_FACES_KEEP);
+    assert_int_equal(settings->text_mode, ICA_TEXT_KEEP);
+
+    assert_reads(f, "collections clean-up family -q --move-to aside --move-catalogued");
+    assert_string_equal(settings->move_to, "aside");
+    assert_true(settings->move_catalogued);
+}
+
 /* Each row's default is within its own limits, and rows of one name agree in what they are. */
 static void test_table_is_sound(void **state)
 {
@@ -349,6 +373,7 @@ static void test_table_is_sound(void **state)
             bool same_name = strcmp(option->name, other->name) == 0;
             assert_int_equal(same_name, option->offset == other->offset);
             assert_true(!same_name || option->type == other->type);
+            assert_true(!same_name || option->flag_only == other->flag_only);
             assert_true(!same_name || !(option->commands & other->commands));
             bool same_letter = option->letter == other->letter;
             assert_true(same_name ? same_letter : !option->letter || !same_letter);
@@ -363,6 +388,8 @@ int main(void)
         cmocka_unit_test_setup_teardown(test_defaults_of_a_run, set_up, tear_down),
         cmocka_unit_test_setup_teardown(test_flags, set_up, tear_down),
         cmocka_unit_test_setup_teardown(test_precedence, set_up, tear_down),
+        cmocka_unit_test_setup_teardown(test_only_a_flag_moves_deletes_or_accepts, set_up,
+                                        tear_down),
         cmocka_unit_test_setup_teardown(test_mistakes_in_flags, set_up, tear_down),
         cmocka_unit_test_setup_teardown(test_mistakes_in_arguments, set_up, tear_down),
         cmocka_unit_test_setup_teardown(test_mistakes_elsewhere, set_up, tear_down),

@@ -132,7 +132,6 @@ enum ica_status ica_command_collections(struct ica_program *program,
             ica_format_check(settings, verb->name,
                              verb->needs & NO_LIST ? ICA_TABLE_ONLY : ICA_LISTING_FORMATS, err);
     }
-    /* No error, because the environment and the config file apply to all subcommands. */
     if (settings->faces != ICA_FACES_KEEP && !settings->quiet &&
         verb->run != ica_collections_add_verb && verb->run != ica_collections_update_verb) {
         ica_complain("--faces is ignored: it is for `collections add` and `collections update`");
