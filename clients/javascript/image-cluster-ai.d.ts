@@ -273,7 +273,7 @@ export class Collection {
      */
     access(call?: Call): Promise<api.Access>;
     /**
-     * Give a key a role: "view" (no hidden images), "read" or "write" shares it, "none" withdraws that, "owner" transfers it.
+     * Give a key a role: "view" (the default; no hidden images), "read" or "write" shares it, "none" withdraws that, "owner" transfers it.
      * @param {string} key a key's name or id
      * @param {api.Role} [role]
      * @returns {Promise<api.Access>}

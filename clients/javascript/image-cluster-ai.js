@@ -579,12 +579,12 @@ export class Collection {
   }
 
   /**
-   * Give a key a role: "view" (no hidden images), "read" or "write" shares it, "none" withdraws that, "owner" transfers it.
+   * Give a key a role: "view" (the default; no hidden images), "read" or "write" shares it, "none" withdraws that, "owner" transfers it.
    * @param {string} key a key's name or id
    * @param {api.Role} [role]
    * @returns {Promise<api.Access>}
    */
-  async share(key, role = "write") {
+  async share(key, role = "view") {
     const access = await this.#read("/access", { method: "POST", body: { key, role } });
     this.#revision = ""; // Sharing changes the revision.
     return access;

@@ -441,10 +441,10 @@ class Collection(Curation, Albums, Classes):
         """The caller's `role`, the `owner`, and the keys that it is `shared_with`."""
         return dict(self._read("/access"))
 
-    def share(self, key: str, role: Literal["none", "view", "read", "write", "owner"] = "write") -> None:
+    def share(self, key: str, role: Literal["none", "view", "read", "write", "owner"] = "view") -> None:
         """Give the key of that name or id a role: "none" withdraws it, "owner" transfers the collection.
 
-        "view" and "read" cannot edit, and only "view" keeps hidden images private.
+        "view" and "read" cannot edit, and only "view", the default, keeps hidden images private.
         """
         self._client.read("POST", f"{self._path}/access", body={"key": key, "role": role})
 

@@ -204,8 +204,9 @@ struct ica_settings {
 
     /* Access control */
     const char *keys;            /* a file; "": in the user's data folder */
-    bool read_only;              /* share a collection without write access */
-    bool view_only;              /* and without its hidden images */
+    bool view_only;              /* share a collection with the role view, as by default */
+    bool read_only;              /* with the role read */
+    bool can_edit;               /* with the role write */
     bool require_key;            /* even from local clients */
     const char *tls_certificate; /* a PEM file; "": connections are not encrypted */
     const char *tls_key;         /* a PEM file; "": in `tls_certificate` */

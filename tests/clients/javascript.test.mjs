@@ -157,6 +157,7 @@ test("a collection behind limits and a compressing proxy is filled, changed and 
   assert.equal(images.length, 5);
   await shop.groups();
   await shop.decide({ kind: "gather", into: "new", images: images.slice(0, 2) });
+  assert.equal((await shop.share("Anna")).shared_with[0].role, "view");
   await shop.share("Anna", "read");
   assert.deepEqual(names((await shop.access()).shared_with), ["Anna"]);
   await shop.undo();

@@ -115,10 +115,10 @@ class Sharing(CollectionTest):
         self.assertRegex(self.server.read_log(), r"/access 200 .* key anna")
 
     def test_the_command_line_shares_and_transfers(self):
-        for role in ("view", "read"):
-            done = self.remote(self.anna, "share", "Shop", "ben", f"--{role}-only")
+        for role, *flags in (("view",), ("write", "--can-edit"), ("view", "--view-only"), ("read", "--read-only")):
+            done = self.remote(self.anna, "share", "Shop", "ben", *flags)
             self.assertRegex(done.stdout, rf"owner .* anna\n{role} .* ben\n")
-            self.assertEqual("hidden images" in done.stderr, role == "read")
+            self.assertEqual("hidden images" in done.stderr, role != "view")
         self.assertIn("either", self.remote(self.anna, "share", "Shop", "ben", "--view-only", "--read-only").stderr)
         self.assertIn("read-only", self.remote(self.ben, "share", "Shop", "cleo").stderr)
         self.assertRegex(self.remote(self.ben, "list").stdout, r"Shop .* anna ")
@@ -132,7 +132,7 @@ class Sharing(CollectionTest):
         self.local("share", "Shop", "ben")
         self.keys("revoke", "cleo")
         self.keys("revoke", "ben")
-        revoked = re.search(r"write +(\w+)", self.local("transfer", "Shop", "anna"))[1]
+        revoked = re.search(r"view +(\w+)", self.local("transfer", "Shop", "anna"))[1]
         self.local("unshare", "Shop", revoked)
         self.assertRegex(self.local("list"), r"Shop .* anna ")
         self.assertEqual(self.server.get(self.shop + "/access")["shared_with"], [])

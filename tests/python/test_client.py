@@ -177,6 +177,8 @@ class Served(unittest.TestCase):
                 self.assertEqual(shop.add(path.read_bytes() for path in SAMPLES[:5]), {})
                 self.assertEqual(sorted(shop.images), list("01234"))
                 shop.split("0", "4")
+                shop.share("Ben")
+                self.assertEqual(shop.access["shared_with"][0]["role"], "view")
                 shop.share("Ben", "read")
                 self.assertEqual([(one["name"], one["role"]) for one in shop.access["shared_with"]], [("Ben", "read")])
                 self.assertRegex(client.Client(f"http://127.0.0.1:{server.port}").rotate_key("Ben"), "^ica_")

@@ -93,18 +93,24 @@ static enum ica_status set_role(const struct ica_collection_command *command, en
     return status;
 }
 
+static int count_role_flags(const struct ica_settings *settings)
+{
+    return settings->view_only + settings->read_only + settings->can_edit;
+}
+
 enum ica_status ica_collections_share_verb(struct ica_collection_command *command,
                                            struct ica_error *err)
 {
     const struct ica_settings *settings = command->settings;
-    if (settings->view_only && settings->read_only) {
-        return ica_error_set(err, ICA_EINVALID, "Give either --view-only or --read-only.");
+    if (count_role_flags(settings) > 1) {
+        return ica_error_set(err, ICA_EINVALID,
+                             "Give either --view-only, --read-only or --can-edit.");
     }
-    enum ica_role role = settings->view_only   ? ICA_ROLE_VIEW
+    enum ica_role role = settings->can_edit    ? ICA_ROLE_WRITE
                          : settings->read_only ? ICA_ROLE_READ
-                                               : ICA_ROLE_WRITE;
+                                               : ICA_ROLE_VIEW;
     enum ica_status status = set_role(command, role, err);
-    if (!status && role == ICA_ROLE_READ && command->n_arguments > 1) {
+    if (!status && role != ICA_ROLE_VIEW && command->n_arguments > 1) {
         ica_complain("%s can also see hidden images. To keep them private, share with --view-only.",
                      command->arguments[1]);
     }
@@ -120,10 +126,10 @@ enum ica_status ica_collections_unshare_verb(struct ica_collection_command *comm
 enum ica_status ica_collections_transfer_verb(struct ica_collection_command *command,
                                               struct ica_error *err)
 {
-    if (command->settings->read_only || command->settings->view_only) {
+    if (count_role_flags(command->settings) > 0) {
         return ica_error_set(err, ICA_EINVALID,
-                             "--%s-only is for collections share: an owner can always write.",
-                             command->settings->read_only ? "read" : "view");
+                             "--view-only, --read-only and --can-edit are for collections share: "
+                             "an owner can always write.");
     }
     return set_role(command, ICA_ROLE_OWNER, err);
 }

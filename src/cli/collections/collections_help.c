@@ -392,12 +392,14 @@ const struct ica_command_info ica_collections_subcommands[] = {
 
     {.name = "share", .summary = "share a collection with an API key",
      .usage = {"[OPTION]... COLLECTION [KEY]"},
-     .text = "Gives another API key access to a collection. KEY is its name or id. Without\n"
-             "KEY, lists the keys that have access.\n",
-     .examples = "  image-cluster-ai collections share family anna --view-only\n"
+     .text = "Lets another API key view a collection, without its hidden images. KEY is its\n"
+             "name or id. Without KEY, lists the keys that have access.\n",
+     .examples = "  image-cluster-ai collections share family anna\n"
+                 "  # Let a key edit it too\n"
+                 "  image-cluster-ai collections share family ben --can-edit\n"
                  "  # List who has access\n"
                  "  image-cluster-ai collections share family\n",
-     .options = {{.name = "view-only"}, {.name = "read-only"},
+     .options = {{.name = "view-only"}, {.name = "read-only"}, {.name = "can-edit"},
                  {.name = "format", .help = "output format: table, json or csv"},
                  {.name = "server"}, {.name = "key-file"}}},
 
