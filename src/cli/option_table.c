@@ -572,6 +572,10 @@ const struct ica_option ica_options[] = {
     {.name = "require-key", .type = ICA_OPTION_FLAG, INTO(require_key),
      .commands = SERVE, .group = "Access",
      .help = "require an API key from this machine too; use this behind a proxy"},
+    {.name = "open-without-keys", .type = ICA_OPTION_FLAG, INTO(open_without_keys),
+     .commands = SERVE | DOCTOR, .group = "Access",
+     .help = "let other machines group images whenever no API key exists; by default, a server "
+             "that has had keys stays closed"},
     {.name = "tls-certificate", .type = ICA_OPTION_TEXT, INTO(tls_certificate),
      .commands = SERVE | HEALTH | DOCTOR, .group = "Access", .argument = "FILE",
      .help = "serve HTTPS with this PEM certificate chain; SIGHUP reloads it"},

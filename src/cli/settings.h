@@ -208,6 +208,7 @@ struct ica_settings {
     bool read_only;              /* with the role read */
     bool can_edit;               /* with the role write */
     bool require_key;            /* even from local clients */
+    bool open_without_keys;      /* even if there have been keys */
     const char *tls_certificate; /* a PEM file; "": connections are not encrypted */
     const char *tls_key;         /* a PEM file; "": in `tls_certificate` */
     const char *origins; /* origins with full access; "*": any origin, but not to stored data */

@@ -30,6 +30,13 @@ struct ica_key_store_ops {
     /* A number that changes whenever the keys do. */
     uint64_t (*version)(struct ica_key_store *self);
 
+    /* Whether it has held a key before, even if it has none now. True if that cannot be told. */
+    bool (*has_had_keys)(struct ica_key_store *self);
+
+    /* Make has_had_keys() outlast the loss of the keys. A server calls this when it finds keys.
+     * Failures are logged. NULL if the store needs no such call. */
+    void (*remember_keys)(struct ica_key_store *self);
+
     /* Releases everything, `self` included. */
     void (*destroy)(struct ica_key_store *self);
 };

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Opens the store of API keys. */
+#include <stdio.h>
 #include <unistd.h>
 
 #include "adapters/network/remote_collections/remote_collections.h"
@@ -8,6 +9,9 @@
 #include "cli/secret.h"
 #include "program/database.h"
 #include "program/program.h"
+
+/* In the folder of the collections, so that it is not lost with the key file or its folder. */
+#define HAD_KEYS "had-keys"
 
 /* --keys is no error here, because the container image and the systemd unit always set it. */
 static enum ica_status open_in_database(struct ica_key_store **out,
@@ -29,8 +33,13 @@ static enum ica_status open_in_file(struct ica_key_store **out, const struct ica
                                     struct ica_error *err)
 {
     char path[ICA_MAX_PATH];
+    char store[ICA_MAX_PATH];
+    char marker[ICA_MAX_PATH + sizeof "/" HAD_KEYS] = "";
+    if (!ica_path_of(store, ICA_DATA_COLLECTIONS, settings->collections, NULL)) {
+        (void)snprintf(marker, sizeof marker, "%s/" HAD_KEYS, store);
+    }
     enum ica_status status = ica_path_of(path, ICA_DATA_KEYS, settings->keys, err);
-    return status ? status : ica_key_file_open(out, path, err);
+    return status ? status : ica_key_file_open(out, path, marker, err);
 }
 
 enum ica_status ica_program_open_keys(struct ica_program *self, const struct ica_settings *settings,

@@ -93,7 +93,7 @@ static enum ica_status open_keys(struct store *store, const struct ica_settings 
     }
     char path[ICA_MAX_PATH];
     enum ica_status status = ica_path_of(path, ICA_DATA_KEYS, settings->keys, err);
-    return status ? status : ica_key_file_open(&store->parts.keys, path, err);
+    return status ? status : ica_key_file_open(&store->parts.keys, path, "", err);
 }
 
 /* Reject a target that is the source, whose lock would otherwise make it look merely busy. */

@@ -57,6 +57,7 @@ static void test_keys_are_kept_without_their_secrets(void **state)
     struct ica_buffer text;
     assert_int_equal(store->ops->load(store, &keys, NULL), ICA_OK);
     assert_int_equal(keys.n, 0);
+    assert_false(store->ops->has_had_keys(store));
     uint64_t version = store->ops->version(store);
 
     assert_int_equal(ica_access_new_key(store, &wanted, secret, NULL), ICA_OK);

@@ -9,7 +9,7 @@ static void read_keys(const char *path)
 {
     struct ica_access_keys keys = {0};
     struct ica_key_store *store;
-    ica_fuzz_check(ica_key_file_open(&store, path, NULL) == ICA_OK);
+    ica_fuzz_check(ica_key_file_open(&store, path, "", NULL) == ICA_OK);
     if (store->ops->load(store, &keys, NULL) == ICA_OK) {
         ica_fuzz_check(keys.n <= ICA_MAX_ACCESS_KEYS);
         for (size_t i = 0; i < keys.n; i++) {

@@ -104,6 +104,21 @@ class Access(CollectionTest):
         self.assertEqual(re.findall(r"^(\w+)", self.keys("list"), re.MULTILINE),
                          ["name", "Anna", "reader", "chief"])
 
+    def test_a_server_that_has_had_keys_stays_closed_without_them(self):
+        self.keys("create", "Anna")
+        with self.guard(*EVERYBODY) as server:
+            self.keys("revoke", "Anna")
+            (self.folder / "keys.json").unlink(missing_ok=True)  # PostgreSQL has no such file
+            self.reload(server, lambda: "nobody can use this server" in server.read_log())
+            self.assertEqual(server.cluster([RED, BLUE]).status, 401)
+        with self.guard(*EVERYBODY) as server:
+            self.assertEqual(server.cluster([RED, BLUE]).status, 401)
+            self.assertIn("--open-without-keys", server.read_log())
+        with self.guard(*EVERYBODY, "--open-without-keys") as server:
+            self.assertEqual(server.cluster([RED, BLUE]).status, 200)
+            self.keys("create", "Ben")
+            self.reload_keys(server, "/v1/models", 401)
+
     def check_damage(self, server, key):
         """Keys that cannot be read change nothing, and no server starts with them."""
         file = self.folder / "keys.json"

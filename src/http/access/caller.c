@@ -29,8 +29,10 @@ static struct ica_http_caller anonymous_caller(const struct ica_http_service *se
     if (ica_is_loopback(config->listen) && !config->needs_key) {
         return (struct ica_http_caller){.rights = ICA_RIGHTS_ADMIN, .has_collections = true};
     }
-    bool is_open =
-        !config->needs_key && (config->is_shared || ica_http_keyring_is_empty(service->keyring));
+    bool is_guarded_by_keys = config->opens_without_keys
+                                  ? !ica_http_keyring_is_empty(service->keyring)
+                                  : ica_http_keyring_has_had_keys(service->keyring);
+    bool is_open = !config->needs_key && (config->is_shared || !is_guarded_by_keys);
     return (struct ica_http_caller){
         .rights = is_open ? ICA_RIGHTS_WRITE : ICA_RIGHTS_NONE,
         .has_collections = config->is_shared,
@@ -48,11 +50,14 @@ void ica_http_caller_warn(const struct ica_http_service *service)
         ica_log(ICA_LOG_WARNING, "http",
                 "anyone who can reach this server can group images; collections are disabled until "
                 "an API key exists: image-cluster-ai keys create NAME");
-    } else if (service->config.needs_key && ica_http_keyring_is_empty(service->keyring)) {
+    } else if (caller.rights == ICA_RIGHTS_NONE && ica_http_keyring_is_empty(service->keyring)) {
         ica_log(ICA_LOG_WARNING, "http",
                 "nobody can use this server: it requires an API key, but %.200s has none; create "
-                "one with image-cluster-ai keys create NAME",
-                service->config.keys ? service->config.keys->path : "any file (see --keys)");
+                "one with image-cluster-ai keys create NAME%s",
+                service->config.keys ? service->config.keys->path : "any file (see --keys)",
+                service->config.needs_key
+                    ? ""
+                    : ", or let anyone group images with --open-without-keys");
     }
 }
 

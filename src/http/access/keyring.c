@@ -12,6 +12,7 @@ struct ica_http_keyring {
     uint64_t version;              /* the store's version at the last read */
     pthread_mutex_t mutex;         /* guards the members below */
     struct ica_access_keys keys;
+    bool has_had_keys;
 };
 
 static enum ica_status refresh(struct ica_http_keyring *keyring, struct ica_error *err)
@@ -26,9 +27,13 @@ static enum ica_status refresh(struct ica_http_keyring *keyring, struct ica_erro
     if (status) {
         return status;
     }
+    if (keys.n > 0 && store->ops->remember_keys) {
+        store->ops->remember_keys(store);
+    }
     (void)pthread_mutex_lock(&keyring->mutex);
     ica_access_keys_clear(&keyring->keys);
     keyring->keys = keys;
+    keyring->has_had_keys |= keys.n > 0;
     keyring->version = version;
     (void)pthread_mutex_unlock(&keyring->mutex);
     return ICA_OK;
@@ -50,6 +55,7 @@ enum ica_status ica_http_keyring_open(struct ica_http_keyring **out, struct ica_
         return ica_error_nomem(err, "the keys");
     }
     keyring->store = store;
+    keyring->has_had_keys = store && store->ops->has_had_keys(store);
     (void)pthread_mutex_init(&keyring->refresh_mutex, NULL);
     (void)pthread_mutex_init(&keyring->mutex, NULL);
     return ica_http_keyring_refresh(keyring, err);
@@ -61,6 +67,14 @@ bool ica_http_keyring_is_empty(struct ica_http_keyring *keyring)
     bool is_empty = keyring->keys.n == 0;
     (void)pthread_mutex_unlock(&keyring->mutex);
     return is_empty;
+}
+
+bool ica_http_keyring_has_had_keys(struct ica_http_keyring *keyring)
+{
+    (void)pthread_mutex_lock(&keyring->mutex);
+    bool has_had_keys = keyring->has_had_keys;
+    (void)pthread_mutex_unlock(&keyring->mutex);
+    return has_had_keys;
 }
 
 /* End a look-up, for which the mutex is held. `found` may be NULL. */

@@ -18,6 +18,9 @@ enum ica_status ica_http_keyring_refresh(struct ica_http_keyring *keyring,
 
 bool ica_http_keyring_is_empty(struct ica_http_keyring *keyring);
 
+/* Whether there are keys or ever were, also before this server started. */
+bool ica_http_keyring_has_had_keys(struct ica_http_keyring *keyring);
+
 /* Look up a key by secret or by id, and copy it to `out`. False if there is none. */
 bool ica_http_keyring_find(struct ica_http_keyring *keyring, const char *secret,
                            struct ica_access_key *out);

@@ -54,6 +54,7 @@ struct ica_http_config {
     /* Access control; see access/caller.h */
     struct ica_key_store *keys; /* NULL: no API keys */
     bool needs_key;             /* require a key even on a loopback address */
+    bool opens_without_keys;    /* grouping opens to everyone again when the last key is gone */
     bool is_shared;             /* ownerless collections are open to everyone */
     const char *origins;        /* see access/same_origin.h; NULL = "*" */
     const char *certificate;    /* PEM file; NULL or "" = connections are not encrypted */

@@ -183,6 +183,11 @@ static void check_keys(struct program *program, const struct ica_settings *setti
     if (store->ops->load(store, &keys, &err)) {
         ica_checkup_add(checkup, "keys", ICA_CHECK_PROBLEM,
                         "%.400s The server will not start until this is fixed.", err.text);
+    } else if (keys.n == 0 && !ica_is_loopback(settings->listen) && !settings->open_without_keys &&
+               store->ops->has_had_keys(store)) {
+        ica_checkup_add(checkup, "keys", ICA_CHECK_NOTE,
+                        "No API keys are left, so the server stays closed. Create one with "
+                        "`image-cluster-ai keys create NAME`.");
     } else if (keys.n == 0 && !ica_is_loopback(settings->listen)) {
         ica_checkup_add(checkup, "keys", ICA_CHECK_NOTE,
                         "No API keys: anyone who can reach %.60s can group images, but cannot see "

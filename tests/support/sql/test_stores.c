@@ -110,6 +110,6 @@ struct ica_key_store *test_key_store_open(const char *path)
         return store;
     }
 #endif
-    require(ica_key_file_open(&store, path, &err), &err);
+    require(ica_key_file_open(&store, path, "", &err), &err);
     return store;
 }

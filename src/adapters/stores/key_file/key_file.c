@@ -23,7 +23,8 @@
 
 struct key_file {
     struct ica_key_store base;
-    char *path; /* owned */
+    char *path;   /* owned */
+    char *marker; /* owned */
 };
 
 /* ---- Permissions ----------------------------------------------------------------------------- */
@@ -152,6 +153,30 @@ static uint64_t version(struct ica_key_store *self)
                      (uint64_t)info.st_ino;
 }
 
+/* ---- Whether there have been keys ------------------------------------------------------------ */
+
+#define MARKER_TEXT "A server of this store has had API keys, so it stays closed without them.\n"
+
+/* The key file is created with the first key, and stays when the last one is revoked. */
+static bool has_had_keys(struct ica_key_store *self)
+{
+    const struct key_file *file = (const struct key_file *)self;
+    return ica_path_exists(file->path) || ica_path_exists(file->marker);
+}
+
+static void remember_keys(struct ica_key_store *self)
+{
+    const struct key_file *file = (const struct key_file *)self;
+    struct ica_error error = {0};
+    if (*file->marker && !ica_path_exists(file->marker) &&
+        ica_file_replace(file->marker, MARKER_TEXT, strlen(MARKER_TEXT), &error)) {
+        ica_log(ICA_LOG_WARNING, "keys",
+                "only --require-key keeps this server closed if it restarts without its keys, "
+                "because %.200s cannot be written: %s",
+                file->marker, error.text);
+    }
+}
+
 /* ---- Writing --------------------------------------------------------------------------------- */
 
 static json_t *key_json(const struct ica_access_key *key)
@@ -277,6 +302,7 @@ static void destroy(struct ica_key_store *self)
 {
     struct key_file *file = (struct key_file *)self;
     free(file->path);
+    free(file->marker);
     free(file);
 }
 
@@ -285,20 +311,25 @@ static const struct ica_key_store_ops ops = {.load = load,
                                              .remove = remove_key,
                                              .set_secret = set_secret,
                                              .version = version,
+                                             .has_had_keys = has_had_keys,
+                                             .remember_keys = remember_keys,
                                              .destroy = destroy};
 
-enum ica_status ica_key_file_open(struct ica_key_store **out, const char *path,
+enum ica_status ica_key_file_open(struct ica_key_store **out, const char *path, const char *marker,
                                   struct ica_error *err)
 {
     *out = NULL;
     struct key_file *file = calloc(1, sizeof *file);
     char *copy = ica_text_copy(path);
-    if (!file || !copy) {
+    char *marker_copy = ica_text_copy(marker);
+    if (!file || !copy || !marker_copy) {
         free(file);
         free(copy);
+        free(marker_copy);
         return ica_error_nomem(err, "the API key store");
     }
-    *file = (struct key_file){.base = {.ops = &ops, .path = copy}, .path = copy};
+    *file =
+        (struct key_file){.base = {.ops = &ops, .path = copy}, .path = copy, .marker = marker_copy};
     *out = &file->base;
     return ICA_OK;
 }

@@ -6,8 +6,9 @@
 #include "ports/key_store.h"
 
 /* Open the store in the file `path` (copied). The file and its folder are created on the first
- * write. `*out` must be destroyed. Fails with ICA_ENOMEM. */
-enum ica_status ica_key_file_open(struct ica_key_store **out, const char *path,
+ * write. The file `marker` (copied; "": none) records that there have been keys; its folder is not
+ * created. `*out` must be destroyed. Fails with ICA_ENOMEM. */
+enum ica_status ica_key_file_open(struct ica_key_store **out, const char *path, const char *marker,
                                   struct ica_error *err) ICA_MUST_CHECK;
 
 #endif

@@ -71,6 +71,17 @@ static uint64_t version(struct ica_key_store *self)
                                                                     : (uint64_t)checksum;
 }
 
+/* The sequence that numbers the rows has no last value until the first key is added. */
+static bool has_had_keys(struct ica_key_store *self)
+{
+    const struct ica_sql select = {
+        .text = "SELECT count(*) FROM pg_sequences WHERE last_value IS NOT NULL"
+                " AND format('%I.%I', schemaname, sequencename)"
+                " = pg_get_serial_sequence('access_keys', 'rowid')"};
+    int64_t n_used = 0;
+    return ica_pool_number(pool_of(self), &select, &n_used, NULL) || n_used > 0;
+}
+
 /* ---- Writing ---- */
 
 static enum ica_status add_in_transaction(const struct ica_database *database, void *context,
@@ -143,6 +154,7 @@ static const struct ica_key_store_ops ops = {
     .remove = remove_key,
     .set_secret = set_secret,
     .version = version,
+    .has_had_keys = has_had_keys,
     .destroy = destroy,
 };
 
