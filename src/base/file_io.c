@@ -118,21 +118,28 @@ void ica_file_release(int fd)
     }
 }
 
+enum ica_status ica_file_read_open(int fd, uint64_t size, size_t head_size, struct ica_buffer *out,
+                                   struct ica_error *err)
+{
+    if (head_size > 0) {
+        return read_bytes(fd, head_size, out, err);
+    }
+    if (size > out->max_bytes - out->size) {
+        return ica_error_set(err, ICA_ETOOLARGE,
+                             "The file has %llu bytes, more than the limit of %zu.",
+                             (unsigned long long)size, out->max_bytes);
+    }
+    enum ica_status status = ica_buffer_reserve(out, (size_t)size, err);
+    /* No limit but the buffer's: the file may grow meanwhile, or say 0 as those of /proc do. */
+    return status ? status : read_bytes(fd, UINT64_MAX, out, err);
+}
+
 enum ica_status ica_file_read(const char *path, struct ica_buffer *out, struct ica_error *err)
 {
     int fd;
     uint64_t size = 0;
     enum ica_status status = ica_file_open(path, &fd, &size, err);
-    if (!status && size > out->max_bytes - out->size) {
-        status = ica_error_set(err, ICA_ETOOLARGE,
-                               "The file has %llu bytes, more than the limit of %zu.",
-                               (unsigned long long)size, out->max_bytes);
-    }
-    status = status ? status : ica_buffer_reserve(out, (size_t)size, err);
-    if (!status) {
-        /* No limit but the buffer's: the file may grow meanwhile, or say 0 as those of /proc do. */
-        status = read_bytes(fd, UINT64_MAX, out, err);
-    }
+    status = status ? status : ica_file_read_open(fd, size, 0, out, err);
     ica_file_release(fd);
     return status;
 }

@@ -41,6 +41,11 @@ enum ica_status ica_file_read_rest(int fd, struct ica_buffer *out,
 enum ica_status ica_file_read_head(const char *path, size_t size, struct ica_buffer *out,
                                    struct ica_error *err) ICA_MUST_CHECK;
 
+/* ica_file_read() for a file that ica_file_open() has opened, with its `size`. If `head_size` is
+ * not 0, it is ica_file_read_head() instead. */
+enum ica_status ica_file_read_open(int fd, uint64_t size, size_t head_size, struct ica_buffer *out,
+                                   struct ica_error *err) ICA_MUST_CHECK;
+
 /* Ask the system to load the file, or its first 32 MiB, into the page cache, without waiting for
  * it. Only a hint: failures are ignored. */
 void ica_file_prefetch(const char *path);

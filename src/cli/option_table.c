@@ -96,6 +96,10 @@ const struct ica_option ica_options[] = {
     {.name = "exclude", .type = ICA_OPTION_PATTERNS, INTO(excluded),
      .commands = CLUSTER | COLLECTIONS | EMBED | ISSUES | SEARCH | INDEX | SERVE | WORKER | CONCEPTS, .group = "Input files", .argument = "PATTERN",
      .help = "skip files and folders that match, such as \"*.gif\" or raw; can be repeated"},
+    {.name = "follow-links-to", .type = ICA_OPTION_TEXT, INTO(follow_links_to),
+     .commands = SERVE | WORKER, .group = "Input files", .argument = "LIST",
+     .help = "folders that symbolic links may lead into, such as /mnt/disk,/srv/photos; by "
+             "default, a link must stay within its collection's or the library's folder"},
     {.name = "max-images", .type = ICA_OPTION_NUMBER, INTO(max_images),
      .commands = CLUSTER | EMBED | ISSUES | CONCEPTS, .group = "Input files", .argument = "N",
      .fallback = ICA_TEXT_OF(ICA_MAX_IMAGES), .min = 1, .max = ICA_MAX_IMAGES,

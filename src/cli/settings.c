@@ -13,6 +13,7 @@
 #include "application/runs/categories.h"
 #include "application/runs/user_vocabulary.h"
 #include "base/file_io.h"
+#include "base/outside_links.h"
 #include "base/text_file.h"
 #include "base/word_list.h"
 #include "cli/command_table.h"
@@ -405,6 +406,10 @@ static enum ica_status check_together(const struct ica_settings *settings, struc
         return ica_error_set(err, ICA_EINVALID,
                              "--clusters and --distance-threshold cannot be used together.");
     }
+    if (!ica_followed_folders_are_absolute(settings->follow_links_to)) {
+        return ica_error_set(err, ICA_EINVALID,
+                             "--follow-links-to takes absolute paths, separated by commas.");
+    }
     bool describes = command == ICA_COMMAND_CLUSTER || command == ICA_COMMAND_COLLECTIONS ||
                      command == ICA_COMMAND_SERVE;
     if (describes && strcmp(settings->grouping.describer, ICA_OPENAI_DESCRIBER) == 0 &&
@@ -477,6 +482,12 @@ enum ica_status ica_settings_read(struct ica_settings *settings, int argc, char 
 const char *ica_settings_scheme(const struct ica_settings *settings)
 {
     return *settings->tls_certificate ? "https" : "http";
+}
+
+const char *ica_settings_followed(const struct ica_settings *settings)
+{
+    bool serves = settings->command == ICA_COMMAND_SERVE || settings->command == ICA_COMMAND_WORKER;
+    return serves ? settings->follow_links_to : NULL;
 }
 
 void ica_settings_clear(struct ica_settings *settings)

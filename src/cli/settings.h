@@ -84,6 +84,7 @@ struct ica_settings {
     bool recursive;
     bool videos;
     struct ica_path_patterns excluded;
+    const char *follow_links_to; /* see ica_settings_followed() */
     uint64_t max_images;
     uint64_t max_file_size_bytes;
     uint64_t max_pixels;
@@ -232,6 +233,10 @@ void ica_settings_clear(struct ica_settings *settings);
 
 /* How the server is addressed: "https" with a certificate, otherwise "http". */
 const char *ica_settings_scheme(const struct ica_settings *settings);
+
+/* The folders that links may lead into, for base/outside_links.h. Only servers and workers have
+ * such a limit: the other commands show files to a user who can read them anyway. */
+const char *ica_settings_followed(const struct ica_settings *settings);
 
 /* The name of a command as it is typed; "" for ICA_COMMAND_UNSET. */
 const char *ica_command_name(enum ica_command command);

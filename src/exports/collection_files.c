@@ -49,16 +49,17 @@ static enum ica_status add_found(struct ica_found_list *list, const char *folder
 /* A collection does not keep track of the videos that it skips, so its folder is listed. A folder
  * that is gone has none. */
 static enum ica_status find_videos(struct ica_found_list *out,
-                                   const struct ica_collections_config *config, const char *path,
+                                   const struct ica_collections_config *config,
+                                   const struct ica_collection *collection,
                                    const struct ica_monitor *monitor, struct ica_error *err)
 {
     struct ica_image_folder *folder = NULL;
     struct ica_folder_files files = {0};
-    enum ica_status status = config->open_folder(config->context, path, &folder, err);
+    enum ica_status status = ica_collection_open_folder(config, collection, &folder, err);
     status = status ? status : ica_image_folder_list(folder, monitor, &files, err);
     for (size_t i = 0; i < files.n_items && !status; i++) {
         if (!files.items[i].is_ignored && ica_is_video_name(files.items[i].path)) {
-            status = add_found(out, path, files.items[i].path, err);
+            status = add_found(out, collection->folder, files.items[i].path, err);
         }
     }
     ica_folder_files_clear(&files);
@@ -122,7 +123,8 @@ enum ica_status ica_collection_files_find(struct ica_collection_files *out,
                                     .takeout = config->takeout,
                                     .withheld = {.folder = folder, .excluded = config->excluded}};
     if (!status && *folder && ica_clustering_has_events(&out->outline.result.clustering)) {
-        status = find_videos(&out->found, config, folder, result_options->monitor, err);
+        status =
+            find_videos(&out->found, config, &snapshot->collection, result_options->monitor, err);
     }
     if (!status && *folder && !result_options->with_hidden) {
         status = find_withheld(&out->sources.withheld, snapshot, result_options->grouping, err);

@@ -11,6 +11,7 @@
 #include "application/collections/collection_images.h"
 #include "base/file_io.h"
 #include "base/locked_files.h"
+#include "base/outside_links.h"
 #include "domain/image/format.h"
 #include "support/files/video_facts.h"
 
@@ -182,6 +183,13 @@ static enum ica_status admit_path(const struct ica_file_gate *gate, const char *
                : status;
 }
 
+static bool is_outside(const struct ica_file_gate *gate, const char *path, int fd)
+{
+    return ica_check_file_inside(ica_collections_config(gate->collections)->followed,
+                                 gate->collection->folder, ica_gate_relative_path(gate, path), fd,
+                                 NULL) != ICA_OK;
+}
+
 enum ica_status ica_gate_open(const struct ica_file_gate *gate, const char *owner, const char *path,
                               int *fd, struct stat *facts, struct ica_error *err)
 {
@@ -191,8 +199,9 @@ enum ica_status ica_gate_open(const struct ica_file_gate *gate, const char *owne
     struct stat owner_facts = {0};
     bool has_owner = !status && fstatat(folder, basename(owner), &owner_facts, 0) == 0;
     *fd = has_owner ? open_regular(folder, basename(path), facts) : -1;
-    if (*fd >= 0 && (strcmp(owner, path) == 0 ? !ica_video_has_content(*fd)
-                                              : is_foreign_hard_link(facts, &owner_facts))) {
+    if (*fd >= 0 && (is_outside(gate, path, *fd) ||
+                     (strcmp(owner, path) == 0 ? !ica_video_has_content(*fd)
+                                               : is_foreign_hard_link(facts, &owner_facts)))) {
         (void)close(*fd);
         *fd = -1;
     }

@@ -49,11 +49,15 @@ struct ica_image_folder {
     bool recursive;                           /* include subfolders */
     size_t max_file_bytes;                    /* larger files are not read */
     const struct ica_path_patterns *excluded; /* not listed; borrowed; NULL: none */
+    /* Files that links lead to are listed and read only if they are in this folder, or in one of
+     * these (base/outside_links.h); borrowed. NULL: links may lead anywhere. */
+    const char *followed;
 
     /* Skipped by the last listing: */
     size_t n_folders;     /* subfolders, if not recursive */
     size_t n_left_out;    /* folders that hold none of the user's own photos */
     const char *left_out; /* the first such folder */
+    size_t n_outside;     /* images and videos that links lead to, outside the `followed` folders */
 
     /* Fill the all-zero `out`, to be cleared by the caller even on failure. Fails only if the
      * folder itself cannot be read: ICA_ENOTFOUND, ICA_EDENIED, ICA_EIO, ICA_EINVALID (too many

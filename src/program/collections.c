@@ -96,6 +96,7 @@ static enum ica_status open_store(struct program *program, const struct ica_sett
         .sidecar = &ica_xmp_sidecar,
         .takeout = ica_takeout_json_read,
         .excluded = &settings->excluded,
+        .followed = ica_settings_followed(settings),
         .open_folder = open_folder,
         .inspect_copies = ica_copies_inspect,
         .inspect_related = ica_related_files_inspect,

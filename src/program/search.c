@@ -29,6 +29,7 @@ enum ica_status ica_program_open_folder(const struct ica_settings *settings, con
         .recursive = recursive,
         .max_file_bytes = (size_t)settings->max_file_size_bytes,
         .excluded = &settings->excluded,
+        .followed = ica_settings_followed(settings),
         .target = ica_folders_wanted(settings, NULL).path,
     };
     return ica_walked_folder_open(out, given, &options, err);

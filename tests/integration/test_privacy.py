@@ -71,7 +71,7 @@ class Gate(Served):
     def test_only_the_indexed_bytes_are_an_original(self):
         self.write([*photos(("red", 3)), ("text.jpg", SECRET)])
         self.link("new.jpg", self.outside("keys.json"))
-        self.start()
+        self.start("--follow-links-to", "/")
         self.link("red-0.png", self.folder / "keys.json")
         self.link("red-1.png", self.outside("other.png", photo("blue", 0)))
         sent = {name: self.fetch(f"/images/{number}/original") for name, number in self.numbers().items()}
@@ -106,7 +106,7 @@ class Gate(Served):
             self.outside("disk/" + name, content)
             self.outside("home/" + name, content + SECRET)
         self.link("nas", self.folder / "disk")
-        self.start()
+        self.start("--follow-links-to", str(self.folder))
         urls = {file["name"][4:]: file["url"].removeprefix(self.url) for file in self.get("/files?grouping=2")["files"]}
         self.assertEqual({name: self.fetch(url) for name, url in urls.items()}, files)
         self.link("nas", self.folder / "home")
@@ -140,6 +140,60 @@ class Gate(Served):
             (self.photos / "locked").chmod(0o755)
             self.assertNotIn("locked", messages("update", "photos"))
             self.assertIn("2 images", self.command("show", "photos"))
+
+
+class Links(Served):
+    OWN = frozenset({"a.png", "annexed.png"})
+    LINKED = frozenset({"planted.png", "nas/b.png"})
+
+    def setUp(self):
+        super().setUp()
+        self.write([("a.png", photo("red", 0)), (".git/annex/objects/1.png", photo("red", 1))])
+        self.link("annexed.png", ".git/annex/objects/1.png")
+        self.link("planted.png", self.outside("photos-private/1.png", photo("blue", 0)))
+        self.link("nas", self.outside("disk/b.png", photo("blue", 1)).parent)
+        self.outside("disk/b.json")
+        self.outside("disk/clip.mp4", VIDEO)
+
+    def sent(self, part):
+        return {name for name, number in self.numbers().items() if self.fetch(f"/images/{number}/{part}")}
+
+    def test_a_server_takes_only_the_links_that_stay_in_its_folders(self):
+        self.start("--follow-links-to", f"/nowhere,{self.folder}/disk")
+        self.assertEqual(self.sent("original"), self.OWN | {"nas/b.png"})
+        self.assertEqual(set(self.numbers()), self.OWN | {"nas/b.png"})
+        self.assertIn("Left out 1 file ", self.server.wait()[-1]["message"])
+
+    def test_a_server_neither_sends_nor_forgets_what_the_command_line_took(self):
+        self.command("add", self.photos)
+        self.favourites(add="nas/b.png")
+        self.command("rename", "photos", 1, "Mine")
+        before = self.command("show", "photos", "--format", "csv")
+        with self.serve() as self.server:
+            self.url = "/v1/collections/" + self.server.get("/v1/collections")["collections"][0]["id"]
+            self.change("POST", "/update")
+            self.assertIn("Left out 3 files", self.server.wait()[0]["message"])
+            self.assertEqual(set(self.numbers()), self.OWN | self.LINKED)
+            self.assertEqual([self.sent(part) for part in ("original", "preview", "picture")], [self.OWN] * 3)
+            self.assertEqual(self.exported(1), self.OWN)
+            self.assertIsNone(self.fetch_file("nas/b.json", self.numbers()["nas/b.png"]))
+        self.assertEqual(self.command("show", "photos", "--format", "csv"), before)
+        self.assertEqual(self.favourites(), ["nas/b.png"])
+
+    def test_the_folder_itself_cannot_become_a_link(self):
+        self.start()
+        self.photos.rename(self.folder / "moved")
+        self.photos.symlink_to("disk")
+        self.change("POST", "/update")
+        self.assertIn("has become a link", self.server.wait()[0]["message"])
+        self.assertEqual(set(self.numbers()), self.OWN)
+
+    def test_the_library_leaves_them_out_too(self):
+        with support.Server("--library", str(self.photos), "--index", str(self.folder / "index.db"), *support.SMALL_MODEL) as server:
+            self.wait_for(lambda: server.request("GET", "/v1/library").json["model"])
+            self.wait_for(lambda: server.request("GET", "/v1/library").json["state"] == "idle")
+            self.assertEqual(server.request("GET", "/v1/library").json["images"], len(self.OWN))
+            self.assertRegex(server.read_log(), "links lead out of .*: 3")
 
 
 class Hiding(Served):

@@ -75,9 +75,8 @@ enum ica_status ica_original_files_open(struct ica_original_files *files,
     const struct ica_collections_config *config = ica_collections_config(collections);
     *files = (struct ica_original_files){
         .base = {.read = read_source, .max_file_bytes = config->max_file_bytes}, .config = config};
-    return *collection->folder
-               ? config->open_folder(config->context, collection->folder, &files->folder, err)
-               : ICA_OK;
+    return *collection->folder ? ica_collection_open_folder(config, collection, &files->folder, err)
+                               : ICA_OK;
 }
 
 static enum ica_status read_indexed_source(struct ica_file_source *self, size_t file,

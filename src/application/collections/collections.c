@@ -14,6 +14,7 @@
 #include "application/runs/categories.h"
 #include "application/runs/user_vocabulary.h"
 #include "base/memory.h"
+#include "base/outside_links.h"
 #include "base/random_id.h"
 #include "base/text.h"
 
@@ -214,9 +215,25 @@ enum ica_status ica_collections_remove(struct ica_collections *self, const char 
     return store->ops->remove(store, id, err);
 }
 
+enum ica_status ica_collection_open_folder(const struct ica_collections_config *config,
+                                           const struct ica_collection *collection,
+                                           struct ica_image_folder **out, struct ica_error *err)
+{
+    enum ica_status status = config->open_folder(config->context, collection->folder, out, err);
+    if (status || !ica_lies_outside(config->followed, collection->folder, (*out)->path)) {
+        return status;
+    }
+    return ica_error_set(err, ICA_EINVALID,
+                         "The collection's folder has become a link. If it has moved, run "
+                         "`image-cluster-ai collections relocate %s DIR`, or PATCH the "
+                         "collection's \"folder\".",
+                         collection->id);
+}
+
 bool ica_collection_excludes(const struct ica_collections *self,
                              const struct ica_collection *collection, const char *path)
 {
     return *collection->folder &&
-           ica_path_patterns_reach(self->config.excluded, collection->folder, path);
+           (ica_path_patterns_reach(self->config.excluded, collection->folder, path) ||
+            ica_leads_outside(self->config.followed, collection->folder, path));
 }

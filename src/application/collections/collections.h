@@ -28,6 +28,7 @@ struct ica_collections_config {
     struct ica_grouping_options grouping; /* defaults for options that a grouping does not set */
     size_t max_file_bytes;
     const struct ica_path_patterns *excluded; /* --exclude; may be NULL */
+    const char *followed;                     /* as in the folders that `open_folder` opens */
     const struct ica_sidecar *sidecar;        /* reads XMP files; NULL: they are ignored */
     ica_takeout_read *takeout; /* reads Google Takeout's JSON files; NULL: they are ignored */
     /* Open a folder with the program's settings. Error messages name the folder. */
@@ -55,7 +56,15 @@ enum ica_status ica_collections_open(struct ica_collections **out,
 
 const struct ica_collections_config *ica_collections_config(const struct ica_collections *self);
 
-/* Whether --exclude covers the file at `path` below the collection's folder. */
+/* Open the collection's folder, to be destroyed whatever is returned. Fails like `open_folder`, and
+ * with ICA_EINVALID if the folder has become a link that is not followed. */
+enum ica_status ica_collection_open_folder(const struct ica_collections_config *config,
+                                           const struct ica_collection *collection,
+                                           struct ica_image_folder **out,
+                                           struct ica_error *err) ICA_MUST_CHECK;
+
+/* Whether the file at `path` below the collection's folder is left out: --exclude covers it, or it
+ * lies behind a link that is not followed. */
 bool ica_collection_excludes(const struct ica_collections *self,
                              const struct ica_collection *collection, const char *path);
 

@@ -153,6 +153,14 @@ static void write_summary(struct ica_job *job, const struct ica_collection_summa
                        "%sHid %zu %s " ICA_PRIVATE_PHOTOS ".", used ? " " : "", summary->n_private,
                        summary->n_private == 1 ? "photo" : "photos");
     }
+    if (summary->n_outside > 0) {
+        size_t used = strlen(job->message);
+        (void)snprintf(job->message + used, sizeof job->message - used,
+                       "%sLeft out %zu %s that links lead to outside the folder. A server includes "
+                       "such files only with --follow-links-to.",
+                       used ? " " : "", summary->n_outside,
+                       summary->n_outside == 1 ? "file" : "files");
+    }
 }
 
 /* A background job goes back to the queue when its process ends or the store is unavailable. */

@@ -402,7 +402,7 @@ static enum ica_status open_and_run(struct helper *helper, const struct ica_job_
     struct ica_collection collection;
     enum ica_status status = ica_collection_read(config->store, intake.id, &collection, err);
     if (!status && *collection.folder) {
-        status = config->open_folder(config->context, collection.folder, &intake.folder, err);
+        status = ica_collection_open_folder(config, &collection, &intake.folder, err);
     }
     if (!status) {
         status = run_batch(&intake, batch, err);

@@ -11,6 +11,7 @@
 
 #include "base/file_io.h"
 #include "base/memory.h"
+#include "base/outside_links.h"
 #include "base/text.h"
 #include "domain/events/calendar.h"
 #include "domain/image/format.h"
@@ -64,6 +65,9 @@ enum ica_status ica_media_read_in(struct ica_image_folder *folder, const char *p
     char *whole = ica_file_path(folder->path, path);
     enum ica_status status = whole ? open_video(whole, out, err) : ica_error_nomem(err, "a path");
     free(whole);
+    if (!status && out->path) {
+        status = ica_check_file_inside(folder->followed, folder->path, path, out->fd, err);
+    }
     return status || out->path ? status
                                : ica_image_folder_read(folder, path, 0, &out->content, err);
 }

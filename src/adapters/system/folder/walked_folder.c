@@ -2,6 +2,9 @@
 #include "adapters/system/folder/walked_folder.h"
 
 #include <errno.h>
+#include <limits.h>
+#include <stdatomic.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
@@ -10,6 +13,7 @@
 #include "base/file_io.h"
 #include "base/log.h"
 #include "base/memory.h"
+#include "base/outside_links.h"
 #include "base/text.h"
 #include "support/files/folders.h"
 #include "support/files/walk.h"
@@ -57,9 +61,45 @@ static bool has_lasting_inodes(const char *path)
            (system.f_type != FAT_MAGIC && system.f_type != EXFAT_MAGIC);
 }
 
-static enum ica_status take_all(const struct ica_image_folder *folder,
-                                const struct ica_found_list *found, struct ica_folder_files *out,
-                                struct ica_error *err)
+/* The subfolder of the previous file. Resolving each file's path would take longer than the walk.
+ */
+struct last_parent {
+    char path[PATH_MAX]; /* relative; "" at first, which is the folder itself */
+    bool is_outside;
+};
+
+/* `path` is absolute, and `relative` is its end. */
+static bool is_outside(const struct ica_image_folder *folder, const char *path,
+                       const char *relative, struct last_parent *last)
+{
+    if (!folder->followed) {
+        return false;
+    }
+    if (ica_path_is_link(path)) {
+        return ica_leads_outside(folder->followed, folder->path, relative);
+    }
+    size_t length = (size_t)(ica_path_name(relative) - relative);
+    if (strlen(last->path) != length || strncmp(last->path, relative, length) != 0) {
+        (void)snprintf(last->path, sizeof last->path, "%.*s", (int)length, relative);
+        last->is_outside = ica_leads_outside(folder->followed, folder->path, last->path);
+    }
+    return last->is_outside;
+}
+
+/* A server lists its folders every few minutes, so only the first such listing is a warning. */
+static void log_outside(const struct ica_image_folder *folder)
+{
+    static atomic_flag has_warned = ATOMIC_FLAG_INIT;
+    if (folder->n_outside > 0) {
+        ica_log(atomic_flag_test_and_set(&has_warned) ? ICA_LOG_INFO : ICA_LOG_WARNING, "folder",
+                "files left out because links lead out of %.300s: %zu; --follow-links-to includes "
+                "them",
+                folder->path, folder->n_outside);
+    }
+}
+
+static enum ica_status take_all(struct ica_image_folder *folder, const struct ica_found_list *found,
+                                struct ica_folder_files *out, struct ica_error *err)
 {
     size_t prefix = strcmp(folder->path, "/") == 0 ? 1 : strlen(folder->path) + 1;
     enum ica_status status = ICA_OK;
@@ -68,6 +108,8 @@ static enum ica_status take_all(const struct ica_image_folder *folder,
         return ica_error_nomem(err, "the list of files");
     }
     out->capacity = found->n_items;
+    folder->n_outside = 0;
+    struct last_parent last_parent = {0};
     bool has_inodes = has_lasting_inodes(folder->path);
     for (size_t i = 0; i < found->n_items && !status; i++) {
         struct ica_found *item = &found->items[i];
@@ -76,7 +118,9 @@ static enum ica_status take_all(const struct ica_image_folder *folder,
                                  item->failure->text);
         }
         item->inode = has_inodes ? item->inode : 0;
-        if (!ica_path_patterns_reach(folder->excluded, folder->path, item->path + prefix)) {
+        if (is_outside(folder, item->path, item->path + prefix, &last_parent)) {
+            folder->n_outside += item->named || item->is_video;
+        } else if (!ica_path_patterns_reach(folder->excluded, folder->path, item->path + prefix)) {
             status = take_found(&out->items[out->n_items++], item, prefix, err);
         }
     }
@@ -115,6 +159,7 @@ static enum ica_status list(struct ica_image_folder *self, const struct ica_moni
     if (!status) {
         note_left_out(self, &found);
         status = take_all(self, &found, out, err);
+        log_outside(self);
     }
     ica_found_list_clear(&found);
     return status;
@@ -127,8 +172,12 @@ static enum ica_status read_file(struct ica_image_folder *self, const char *path
     if (!whole) {
         return ica_error_nomem(err, "a path");
     }
-    enum ica_status status = max_bytes > 0 ? ica_file_read_head(whole, max_bytes, out, err)
-                                           : ica_file_read(whole, out, err);
+    int fd = -1;
+    uint64_t size = 0;
+    enum ica_status status = ica_file_open(whole, &fd, &size, err);
+    status = status ? status : ica_check_file_inside(self->followed, self->path, path, fd, err);
+    status = status ? status : ica_file_read_open(fd, size, max_bytes, out, err);
+    ica_file_release(fd);
     free(whole);
     return status;
 }
@@ -183,6 +232,7 @@ enum ica_status ica_walked_folder_open(struct ica_image_folder **out, const char
                 .recursive = options->recursive,
                 .max_file_bytes = options->max_file_bytes,
                 .excluded = options->excluded,
+                .followed = options->followed,
                 .list = list,
                 .read = read_file,
                 .prefetch = prefetch,

@@ -10,6 +10,7 @@ struct ica_walked_folder_options {
     bool recursive;
     size_t max_file_bytes;
     const struct ica_path_patterns *excluded; /* NULL: none */
+    const char *followed;                     /* see ica_image_folder */
     const char *target;                       /* a subfolder to skip: see ica_walk_options */
 };
 

@@ -47,7 +47,7 @@ static enum ica_status open_folder(struct update *update, struct ica_error *err)
     const struct ica_collection *collection = &update->collection;
     struct ica_error failure = {0};
     enum ica_status status =
-        config->open_folder(config->context, collection->folder, &update->folder, &failure);
+        ica_collection_open_folder(config, collection, &update->folder, &failure);
     if (status == ICA_ENOTFOUND) {
         return ica_error_set(
             err, status,
@@ -69,6 +69,7 @@ static enum ica_status find_work(struct update *update, struct ica_error *err)
             status = ica_image_folder_list(update->folder, update->monitor, &update->files, err);
         }
         if (!status) {
+            update->summary->n_outside = update->folder->n_outside;
             ica_collection_videos_select(update->collections, collection, &update->files);
         }
         update->work.takeout = config->takeout;

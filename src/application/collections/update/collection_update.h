@@ -16,6 +16,7 @@ struct ica_collection_summary {
     /* Images kept although their files are gone: when nearly all are, a disk may be unmounted. */
     size_t n_missing;
     size_t n_private; /* photos that were hidden for ICA_TRAIT_PRIVATE */
+    size_t n_outside; /* images and videos behind links that are not followed */
 };
 
 /* Run an update. The caller ensures that only one runs per collection. `monitor`, which may be

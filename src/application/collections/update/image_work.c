@@ -8,7 +8,9 @@
 
 #include "application/folders/outside_facts.h"
 #include "application/ingest/folder_diff.h"
+#include "base/file_io.h"
 #include "base/memory.h"
+#include "base/outside_links.h"
 #include "domain/clustering/index_sort.h"
 
 /* The error stored by releases that used the distribution's libheif, even for intact iOS 18
@@ -98,6 +100,20 @@ static void add_new_file(void *context, const struct ica_folder_file *file)
     compare_file(context, NULL, file);
 }
 
+/* Whether the image's file is still there, behind a link that only the command line follows. If the
+ * link leads to another file, the image may have moved. */
+static bool is_behind_link(const struct ica_image_folder *folder,
+                           const struct ica_collection_image *image)
+{
+    if (!ica_leads_outside(folder->followed, folder->path, image->path)) {
+        return false;
+    }
+    char *path = ica_file_path(folder->path, image->path);
+    const struct ica_file_stamp stamp = ica_file_stamp(path ? path : "");
+    free(path);
+    return stamp.size_bytes == image->size_bytes && stamp.mtime_ns == image->mtime_ns;
+}
+
 static void compare_folder(struct comparison *comparison, const struct ica_snapshot_images *images,
                            const size_t order[])
 {
@@ -107,7 +123,12 @@ static void compare_folder(struct comparison *comparison, const struct ica_snaps
         const struct ica_folder_file *file = ica_folder_diff_match(&comparison->diff, image->path);
         if (file) {
             compare_file(comparison, image, file);
-        } else if (image->is_gone || !ica_folder_diff_hides(&comparison->diff, image->path)) {
+            continue;
+        }
+        bool is_only_unlisted =
+            !image->is_gone && (ica_folder_diff_hides(&comparison->diff, image->path) ||
+                                is_behind_link(comparison->diff.folder, image));
+        if (!is_only_unlisted) {
             work->lost[work->n_lost++] = image;
         }
     }
