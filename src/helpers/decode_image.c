@@ -17,6 +17,7 @@
 #define SHARED_MEMORY_FD STDOUT_FILENO /* memory shared with the main program */
 #define FIRST_UNUSED_FD  3             /* descriptors from here on were inherited by accident */
 #define OWN_BYTES        (512u << 20)  /* address space for libraries and decoded pictures */
+#define KEPT_HEAP_BYTES  (16 << 20)
 #define CHUNK_BYTES      65536
 
 static void receive(void *bytes, size_t size)
@@ -103,6 +104,10 @@ int main(void)
     struct ica_worker_message ready = {.event = ICA_WORKER_READY};
     closefrom(FIRST_UNUSED_FD);
     (void)mallopt(M_ARENA_MAX, 1);
+    /* Everything is freed after each image. Getting those pages back from the kernel for the next
+     * one would cost more than all the rest of the sandbox. */
+    (void)mallopt(M_MMAP_THRESHOLD, KEPT_HEAP_BYTES);
+    (void)mallopt(M_TRIM_THRESHOLD, KEPT_HEAP_BYTES);
     struct ica_decode_memory shared = open_shared();
     receive(&limits, sizeof limits);
     ica_helper_limit_memory(shared.size + limits.max_decode_bytes + OWN_BYTES);
