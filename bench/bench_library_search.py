@@ -92,6 +92,7 @@ def main() -> None:
             run([args.program, "index", "update", library, *flags, *model], env=clean_environment())
         multiply(index, library, args.images)
         serve = [args.program, "serve", "--port", "0", "--web-port", "0", "--library", str(library), *flags,
+                 "--follow-links-to", "/",
                  "--collections", str(work / "collections"), "--keys", str(work / "keys.json"), "--log-level", "info"]
         with (work / "log").open("w") as log, \
                 subprocess.Popen(serve, stdout=subprocess.PIPE, stderr=log, text=True, env=clean_environment()) as server:

@@ -3,6 +3,7 @@
  * one colour (memory_decoder.h). */
 #include "support/cmocka_all.h"
 
+#include <fcntl.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -16,6 +17,8 @@
 #include "adapters/system/system_clock/system_clock.h"
 #include "application/collections/update/collection_update.h"
 #include "application/jobs/maintenance.h"
+#include "application/media/media_file.h"
+#include "base/outside_links.h"
 #include "support/memory_decoder.h"
 #include "support/memory_embedder.h"
 #include "support/serial_executor.h"
@@ -411,6 +414,36 @@ static void test_news_of_the_killed(void **state)
     ica_snapshot_release(snapshot);
 }
 
+/* A link can be swapped in after the listing, and swapped out again after the file is opened. */
+static void test_no_file_outside_the_folder_is_read(void **state)
+{
+    struct fixture *f = *state;
+    const struct ica_walked_folder_options options = {.followed = ""};
+    struct ica_image_folder *folder = NULL;
+    char link[200];
+    (void)snprintf(link, sizeof link, "%s/link.mp4", f->photos);
+    assert_int_equal(ica_walked_folder_open(&folder, f->photos, &options, NULL), ICA_OK);
+    write_photo(f, "own.mp4", "....ftypmp42 own");
+    write_photo(f, "../private.mp4", "....ftypmp42 private");
+    assert_int_equal(symlink("../private.mp4", link), 0);
+
+    struct ica_media_file media = ica_media_empty(MAX_FILE);
+    assert_int_equal(ica_image_folder_read(folder, "link.mp4", 0, &media.content, NULL),
+                     ICA_ENOTFOUND);
+    assert_int_equal(ica_media_read_in(folder, "link.mp4", &media, NULL), ICA_ENOTFOUND);
+    ica_media_clear(&media);
+
+    int fd = open(link, O_RDONLY | O_CLOEXEC);
+    assert_true(fd >= 0);
+    assert_int_equal(unlink(link), 0);
+    assert_int_equal(symlink("own.mp4", link), 0);
+    assert_int_equal(ica_check_file_inside("", folder->path, "link.mp4", fd, NULL), ICA_ENOTFOUND);
+    assert_int_equal(close(fd), 0);
+    assert_int_equal(ica_media_read_in(folder, "link.mp4", &media, NULL), ICA_OK);
+    ica_media_clear(&media);
+    ica_image_folder_destroy(folder);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -421,6 +454,7 @@ int main(void)
         cmocka_unit_test_setup_teardown(test_an_upload_that_loses_races, set_up, tear_down),
         cmocka_unit_test_setup_teardown(test_files_that_nobody_needs, set_up, tear_down),
         cmocka_unit_test_setup_teardown(test_news_of_the_killed, set_up, tear_down),
+        cmocka_unit_test_setup_teardown(test_no_file_outside_the_folder_is_read, set_up, tear_down),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

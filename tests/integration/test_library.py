@@ -35,7 +35,7 @@ class LibraryTest(unittest.TestCase):
 
     def serve(self, *flags, model=SMALL_MODEL):
         return Server("--library", str(self.photos), "--index", str(self.folder / "index.db"),
-                      *model, *flags)
+                      "--follow-links-to", str(SAMPLES), *model, *flags)
 
     def wait(self, server, condition):
         """The library's status as soon as it fulfils the condition."""

@@ -153,7 +153,6 @@ class Links(Served):
         self.link("planted.png", self.outside("photos-private/1.png", photo("blue", 0)))
         self.link("nas", self.outside("disk/b.png", photo("blue", 1)).parent)
         self.outside("disk/b.json")
-        self.outside("disk/clip.mp4", VIDEO)
 
     def sent(self, part):
         return {name for name, number in self.numbers().items() if self.fetch(f"/images/{number}/{part}")}
@@ -172,7 +171,7 @@ class Links(Served):
         with self.serve() as self.server:
             self.url = "/v1/collections/" + self.server.get("/v1/collections")["collections"][0]["id"]
             self.change("POST", "/update")
-            self.assertIn("Left out 3 files", self.server.wait()[0]["message"])
+            self.assertIn("Left out 2 files", self.server.wait()[0]["message"])
             self.assertEqual(set(self.numbers()), self.OWN | self.LINKED)
             self.assertEqual([self.sent(part) for part in ("original", "preview", "picture")], [self.OWN] * 3)
             self.assertEqual(self.exported(1), self.OWN)
@@ -193,7 +192,7 @@ class Links(Served):
             self.wait_for(lambda: server.request("GET", "/v1/library").json["model"])
             self.wait_for(lambda: server.request("GET", "/v1/library").json["state"] == "idle")
             self.assertEqual(server.request("GET", "/v1/library").json["images"], len(self.OWN))
-            self.assertRegex(server.read_log(), "links lead out of .*: 3")
+            self.assertRegex(server.read_log(), "links lead out of .*: 2")
 
 
 class Hiding(Served):

@@ -227,7 +227,7 @@ class Videos(CollectionTest):
         self.assertEqual([self.fetch(video, part + "?hidden=true").status for part in parts], [200] * 3)
         clip.unlink()
         clip.symlink_to(film(self.folder / "private.mp4", ["candle-1"]))
-        self.assertEqual([self.fetch(video, part + "?hidden=true").status for part in parts], [404, 404, 200])
+        self.assertEqual([self.fetch(video, part + "?hidden=true").status for part in parts], [404] * 3)
 
     def test_videos_can_be_left_out_and_need_ffmpeg(self):
         film(self.photos / "clip.mp4", ["mug-1"])
