@@ -125,7 +125,8 @@ const struct ica_option ica_options[] = {
      .commands = CLUSTER | COLLECTIONS | EMBED | ISSUES | SEARCH | INDEX | CONCEPTS, .group = "Input files", .argument = "NAME",
      .fallback = "off", .choices = sandbox_uses,
      .help = "decode images in processes without file or network access; if the system does not "
-             "support that, auto warns and on fails"},
+             "support that, auto warns and on fails",
+     .details = "With `cluster --move-to`, the default is auto."},
     {.name = "sandbox", .type = ICA_OPTION_CHOICE, INTO(sandbox),
      .commands = SERVE | WORKER | DOCTOR, .group = "Input files", .argument = "NAME",
      .fallback = "auto", .choices = sandbox_uses,

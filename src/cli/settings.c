@@ -377,6 +377,16 @@ static enum ica_status check_like(const struct ica_settings *settings, struct ic
     return ICA_OK;
 }
 
+/* Moves often run unattended, on downloads. Other runs do without the sandbox, because starting its
+ * processes is a noticeable part of a small run. */
+static void default_to_sandbox_for_moves(const struct reading *reading)
+{
+    bool is_default = reading->sources[offsetof(struct ica_settings, sandbox)] == SOURCE_DEFAULT;
+    if (is_default && *reading->settings->move_to) {
+        reading->settings->sandbox = ICA_SANDBOX_AUTO;
+    }
+}
+
 static enum ica_status check_sorting(const struct ica_settings *settings, struct ica_error *err)
 {
     bool copies = *settings->copy_to || *settings->link_to;
@@ -474,6 +484,7 @@ enum ica_status ica_settings_read(struct ica_settings *settings, int argc, char 
         status ? status : ica_store_location_check(settings->collections, "--collections", err);
     status = status ? status : check_like(settings, err);
     if (!status && settings->command == ICA_COMMAND_CLUSTER) {
+        default_to_sandbox_for_moves(&reading);
         status = check_sorting(settings, err);
     }
     return status ? status : check_together(settings, err);

@@ -353,6 +353,25 @@ static void test_only_a_flag_moves_deletes_or_accepts(void **state)
     assert_true(settings->move_catalogued);
 }
 
+static void test_moves_decode_in_the_sandbox(void **state)
+{
+    struct fixture *f = *state;
+    assert_reads(f, "cluster in");
+    assert_int_equal(f->settings.sandbox, ICA_SANDBOX_OFF);
+    assert_reads(f, "cluster in --move-to out");
+    assert_int_equal(f->settings.sandbox, ICA_SANDBOX_AUTO);
+    assert_reads(f, "cluster in --move-to out --sandbox off");
+    assert_int_equal(f->settings.sandbox, ICA_SANDBOX_OFF);
+}
+
+static void test_followed_folders_are_absolute(void **state)
+{
+    struct fixture *f = *state;
+    assert_reads(f, "worker --follow-links-to /mnt/disk,/srv");
+    assert_string_equal(ica_settings_followed(&f->settings), "/mnt/disk,/srv");
+    assert_refuses(f, "serve --follow-links-to /mnt/disk,photos", "--follow-links-to", "absolute");
+}
+
 /* Each row's default is within its own limits, and rows of one name agree in what they are. */
 static void test_table_is_sound(void **state)
 {
@@ -388,6 +407,8 @@ int main(void)
         cmocka_unit_test_setup_teardown(test_defaults_of_a_run, set_up, tear_down),
         cmocka_unit_test_setup_teardown(test_flags, set_up, tear_down),
         cmocka_unit_test_setup_teardown(test_precedence, set_up, tear_down),
+        cmocka_unit_test_setup_teardown(test_moves_decode_in_the_sandbox, set_up, tear_down),
+        cmocka_unit_test_setup_teardown(test_followed_folders_are_absolute, set_up, tear_down),
         cmocka_unit_test_setup_teardown(test_only_a_flag_moves_deletes_or_accepts, set_up,
                                         tear_down),
         cmocka_unit_test_setup_teardown(test_mistakes_in_flags, set_up, tear_down),
