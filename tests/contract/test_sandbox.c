@@ -179,6 +179,21 @@ static void test_a_worker_has_limits(void **state)
     ica_decode_worker_stop(&worker);
 }
 
+static const char *start_with_small_files(void)
+{
+    const struct rlimit small = {.rlim_cur = 1 << 20, .rlim_max = 1 << 20};
+    struct ica_decode_worker worker = {0};
+    bool fails = setrlimit(RLIMIT_FSIZE, &small) == 0 &&
+                 ica_decode_worker_start(&worker, &config, NULL) != ICA_OK;
+    return fails ? NULL : "the worker has started";
+}
+
+static void test_a_limit_on_file_sizes_is_an_error_and_no_signal(void **state)
+{
+    (void)state;
+    check_apart(start_with_small_files);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -186,6 +201,7 @@ int main(void)
         cmocka_unit_test(test_works_where_the_kernel_forbids_filters),
         cmocka_unit_test(test_the_end_of_a_worker_has_a_reason),
         cmocka_unit_test(test_a_worker_has_limits),
+        cmocka_unit_test(test_a_limit_on_file_sizes_is_an_error_and_no_signal),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -30,6 +30,12 @@ static size_t shared_size(const struct ica_sandbox_config *config)
  * under this process. Returns its descriptor, or -1 with errno. */
 static int map_shared(struct ica_decode_memory *shared, size_t size)
 {
+    /* `ulimit -f` applies to this file too, and exceeding it would end the program. */
+    struct rlimit largest_file;
+    if (getrlimit(RLIMIT_FSIZE, &largest_file) == 0 && largest_file.rlim_cur < size) {
+        errno = EFBIG;
+        return -1;
+    }
     int file = memfd_create("pixels", MFD_CLOEXEC | MFD_ALLOW_SEALING);
     if (file < 0) {
         return -1;
