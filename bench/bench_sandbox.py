@@ -15,7 +15,15 @@ import statistics
 import sys
 import tempfile
 
-from measure import Run, clean_environment, find_images, machine, run, spread, warm_files
+from measure import (
+    Run,
+    clean_environment,
+    find_images,
+    machine,
+    run,
+    spread,
+    warm_files,
+)
 
 ROW = "%-12s %6s  %12s  %-20s %s"
 
