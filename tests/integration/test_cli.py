@@ -585,7 +585,8 @@ class CliTest(unittest.TestCase):
             unwell = run("health", "--port", port, http_proxy="http://127.0.0.1:1")
             server.shutdown()
         with ReservedPorts() as reserved:
-            gone = run("health", "--port", str(reserved.take()))
+            port = str(reserved.take())
+            gone = run("health", "--port", port)
         self.assertEqual(answers, ["/health", "/health"])
         self.assertEqual((well.returncode, well.stdout.count(b"\n")), (OK, 1), well.stderr)
         self.assertEqual(unwell.returncode, BUSY)

@@ -59,10 +59,11 @@ enum ica_status ica_sorted_target_open(struct ica_sorted_target *self,
         }
     }
     if (!self->is_sorted && state == ICA_TARGET_PREPARED) {
-        return ica_error_set(err, ICA_EINVALID,
-                             "Folder %.300s has empty subfolders. Give their names to --into, or "
-                             "choose a new or empty folder.",
-                             path);
+        return ica_error_set(
+            err, ICA_EINVALID,
+            "Folder %.300s is not empty: it has subfolders. Give their names to --into, or "
+            "choose a new or empty folder.",
+            path);
     }
     return self->is_sorted || state != ICA_TARGET_OTHER
                ? ICA_OK
