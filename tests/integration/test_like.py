@@ -75,6 +75,15 @@ class Like(unittest.TestCase):
         self.put("clocks", "clock-1")
         self.assertEqual(self.groups("cluster new --like ."), {"clocks": ["clock-1"], "Other photos": ["balloon-1"]})
 
+    def test_a_new_kind_gets_its_folder_alone_or_among_strangers(self):
+        self.put("first", "mug-1", "clock-1")
+        self.put("alone", *(f"balloon-{n}" for n in (1, 2, 3)))
+        self.put("among", *(f"mushroom-{n}" for n in (1, 2, 3)), "candle-1", "traffic-light-1")
+        for delivery in ("first", "alone", "among"):
+            self.program(f"cluster {delivery} --copy-to out").check_returncode()
+        kinds = [sorted(path.stem[:-2] for path in folder.iterdir()) for folder in sorted(self.home.glob("out/[!.]*"))]
+        self.assertEqual(kinds, [["balloon"] * 3, ["mushroom"] * 3, ["candle", "clock", "mug", "traffic-light"]])
+
     def test_a_collection_teaches_its_corrections_but_no_excluded_image(self):
         self.program("collections add sorted --name shop --into clocks,balloons").check_returncode()
         self.program("collections rename shop clocks Gifts").check_returncode()

@@ -69,6 +69,28 @@ class Grouping(unittest.TestCase):
             self.assertEqual(groups_of(json.loads(result)), kinds)
         self.assertRegex(self.run_program("cluster", self.photos), r"\n40 images in 4 groups \(.*\)\. SigLIP saw 40 of 40\.\n$")
 
+    def add_samples(self, folder, *names):
+        folder.mkdir(parents=True, exist_ok=True)
+        for name in names:
+            shutil.copy(f"{support.SAMPLES}/{name}.jpg", folder)
+
+    def test_a_folder_that_starts_small_takes_no_strangers(self):
+        target = self.folder / "sorted"
+        for delivery in (["mug-1", "mug-2"], ["clock-1"], ["balloon-1"], ["mushroom-1"], ["mug-3"]):
+            self.add_samples(self.photos, *delivery)
+            self.run_program("cluster", self.photos, "--move-to", target)
+        self.assertEqual([sorted(path.stem for path in folder.iterdir()) for folder in sorted(target.glob("[!.]*"))],
+                         [["mug-1", "mug-2", "mug-3"], ["balloon-1", "clock-1", "mushroom-1"]])
+
+    def test_one_example_a_class_takes_no_strangers(self):
+        examples, saved = self.folder / "examples", self.folder / "saved.json"
+        self.add_samples(examples / "Mugs", "mug-1")
+        self.add_samples(examples / "Clocks", "clock-1")
+        self.add_samples(self.photos, "mug-3", "clock-3", "balloon-1", "mushroom-1", "candle-1")
+        for like in ((examples, "--save-classifier", saved), (saved,)):
+            result = json.loads(self.run_program("cluster", self.photos, "--format", "json", "--like", *like))
+            self.assertEqual(groups_of(result), [["balloon-1", "candle-1", "mushroom-1"], ["clock-3"], ["mug-3"]])
+
     def count_reads(self, *arguments):
         """How often the program reads a texture, which it does for each decoding, and its output."""
         if subprocess.run(["strace", "-o", os.devnull, "true"], capture_output=True, check=False).returncode:

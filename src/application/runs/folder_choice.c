@@ -2,7 +2,10 @@
 /* A classifier alone would put a new kind into the folder that is nearest to it. So the new images
  * are first grouped together with the examples. A group joins a folder of which it holds a large
  * part, and otherwise gets a new one. So a mixed folder from a small first run does not keep
- * growing. The classifier decides between folders that share a group, and for images in none. */
+ * growing. The classifier decides between folders that share a group, and for images in none.
+ *
+ * Among few images, or among leftovers, clustering also groups strangers. So an image joins a
+ * folder only if it is like the examples, and a new folder is only for images of one kind. */
 #include "application/runs/folder_choice.h"
 
 #include <string.h>
@@ -10,6 +13,7 @@
 #include "application/runs/run_steps.h"
 #include "base/memory.h"
 #include "domain/agreement/classifier.h"
+#include "domain/clustering/likeness.h"
 
 #define LARGE_PART 0.3 /* chosen on the sets of bench/quality.md */
 
@@ -22,6 +26,11 @@ struct choice {
     float *chances;  /* per row: the probability that this folder is right */
     size_t *sizes;   /* per folder: its examples */
     size_t *votes;   /* per folder: those in the cluster at hand; 0 if they are too few to count */
+    const struct ica_features *features; /* those that the images were grouped by */
+    struct ica_cosine_scale scale;
+    float **means; /* per folder, that of its examples; then one more as a buffer */
+    size_t *rows;  /* a buffer for all rows */
+    size_t n_new;
 };
 
 struct vote {
@@ -54,6 +63,29 @@ static struct vote count_votes(const struct choice *self, const struct ica_clust
     return (struct vote){home, n_votes ? (double)self->votes[home] / (double)n_votes : 0};
 }
 
+static void find_means(const struct choice *self)
+{
+    for (size_t folder = 0; folder < self->folders->n; folder++) {
+        size_t n = 0;
+        for (size_t row = 0; row < self->clustering->n; row++) {
+            if (self->given[row] == (int32_t)folder) {
+                self->rows[n++] = row;
+            }
+        }
+        ica_mean_direction(self->features, self->rows, n, self->means[folder]);
+    }
+}
+
+/* The folder, or ICA_NOISE if the image would be a stranger there. */
+static int32_t if_alike(const struct choice *self, size_t row, int32_t folder)
+{
+    size_t dim = self->features->dim;
+    const float *image = self->features->embeddings + row * dim;
+    return folder != ICA_NOISE && ica_is_like(self->scale, image, self->means[folder], dim)
+               ? folder
+               : ICA_NOISE;
+}
+
 static enum ica_status classify(const struct choice *self, struct ica_error *err)
 {
     struct ica_run_scores *scores = self->scores;
@@ -76,9 +108,12 @@ static enum ica_status classify(const struct choice *self, struct ica_error *err
     for (size_t row = 0; row < n; row++) {
         labels[row] = self->given[row] == ICA_NOISE ? ICA_NONE_OF_THESE : classes[self->given[row]];
     }
-    struct ica_classifier_images images = {scores->features, scores->siglip, 0};
+    struct ica_classifier_images images = {scores->features, scores->siglip, 0,
+                                           scores->engine->embedder->model.metric};
     if (!scores->is_siglip_model && ica_run_scores_count_seen(scores) == n) {
-        images.siglip_dim = ica_second_embedder_model(scores->engine->siglip)->dim;
+        const struct ica_model *siglip = ica_second_embedder_model(scores->engine->siglip);
+        images.siglip_dim = siglip->dim;
+        images.metric = siglip->metric;
     }
     struct ica_classifier classifier;
     enum ica_status status = ica_classifier_learn(&classifier, &images, labels, n_classes,
@@ -87,27 +122,58 @@ static enum ica_status classify(const struct choice *self, struct ica_error *err
                     : ica_classifier_apply(&classifier, &images, scores->work, labels,
                                            self->chances, err);
     for (size_t row = 0; row < n && !status; row++) {
-        self->likely[row] = labels[row] == ICA_NONE_OF_THESE ? ICA_NOISE : folders[labels[row]];
+        int32_t folder = labels[row] == ICA_NONE_OF_THESE ? ICA_NOISE : folders[labels[row]];
+        self->likely[row] = if_alike(self, row, folder);
     }
     return status;
 }
 
-static void choose_for(const struct choice *self, const struct ica_result *result, size_t c,
-                       int32_t folders[])
+/* The folder that an image joins along with its group, or ICA_NOISE. */
+static int32_t find_home(const struct choice *self, size_t row, struct vote vote)
+{
+    int32_t likely = self->likely[row];
+    bool is_surer =
+        likely != ICA_NOISE && self->votes[likely] > 0 && (double)self->chances[row] > vote.share;
+    /* A small set often forms one group, whose vote then says nothing. */
+    bool is_better = is_surer || (likely != ICA_NOISE && self->clustering->n_clusters == 1);
+    return is_better ? likely : if_alike(self, row, vote.home);
+}
+
+static void choose_by_looks(const struct choice *self, const struct ica_result *result, size_t c,
+                            int32_t folders[])
 {
     const struct ica_cluster *cluster = &result->clustering.clusters[c];
     const struct vote vote = count_votes(self, cluster);
-    int32_t common = vote.home != ICA_NOISE ? vote.home : (int32_t)(self->folders->n + c);
-    /* A small set often forms one group, which then says nothing. */
-    bool is_group =
-        !cluster->unclustered && (result->descriptions || self->clustering->n_clusters > 1);
+    size_t n_homeless = 0;
     for (size_t m = 0; m < cluster->n_members; m++) {
         size_t row = cluster->members[m];
-        int32_t likely = self->likely[row];
-        bool is_surer = likely != ICA_NOISE && self->votes[likely] > 0 &&
-                        (double)self->chances[row] > vote.share;
+        if (self->given[row] != ICA_NOISE) {
+            continue;
+        }
+        int32_t home = cluster->unclustered ? ICA_NOISE : find_home(self, row, vote);
+        folders[result->images[row].source] = home != ICA_NOISE ? home : self->likely[row];
+        if (home == ICA_NOISE && !cluster->unclustered) {
+            self->rows[n_homeless++] = row;
+        }
+    }
+    size_t n_kept = ica_keep_one_kind(self->features, self->scale, self->rows, n_homeless,
+                                      self->n_new, self->means[self->folders->n]);
+    for (size_t i = 0; i < n_kept; i++) {
+        folders[result->images[self->rows[i]].source] = (int32_t)(self->folders->n + c);
+    }
+}
+
+/* Categories such as colours are not what makes images look alike, so they stay whole. */
+static void choose_by_category(const struct choice *self, const struct ica_result *result, size_t c,
+                               int32_t folders[])
+{
+    const struct ica_cluster *cluster = &result->clustering.clusters[c];
+    int32_t home = count_votes(self, cluster).home;
+    for (size_t m = 0; m < cluster->n_members && !cluster->unclustered; m++) {
+        size_t row = cluster->members[m];
         if (self->given[row] == ICA_NOISE) {
-            folders[result->images[row].source] = is_group && !is_surer ? common : likely;
+            folders[result->images[row].source] =
+                home != ICA_NOISE ? home : (int32_t)(self->folders->n + c);
         }
     }
 }
@@ -117,14 +183,22 @@ static enum ica_status choose(struct ica_run_scores *scores, const struct ica_re
                               struct ica_error *err)
 {
     struct ica_scratch *scratch = &scores->scratch;
-    struct choice self = {scores,
-                          &result->clustering,
-                          target,
-                          ica_scratch_array(scratch, result->n_images, sizeof *self.given),
-                          ica_scratch_array(scratch, result->n_images, sizeof *self.likely),
-                          ica_scratch_array(scratch, result->n_images, sizeof *self.chances),
-                          ica_scratch_array(scratch, target->n, sizeof *self.sizes),
-                          ica_scratch_array(scratch, target->n, sizeof *self.votes)};
+    const struct ica_features *features =
+        scores->joined.embeddings ? &scores->joined : scores->features;
+    struct choice self = {
+        .scores = scores,
+        .clustering = &result->clustering,
+        .folders = target,
+        .given = ica_scratch_array(scratch, result->n_images, sizeof *self.given),
+        .likely = ica_scratch_array(scratch, result->n_images, sizeof *self.likely),
+        .chances = ica_scratch_array(scratch, result->n_images, sizeof *self.chances),
+        .sizes = ica_scratch_array(scratch, target->n, sizeof *self.sizes),
+        .votes = ica_scratch_array(scratch, target->n, sizeof *self.votes),
+        .features = features,
+        .scale = ica_cosine_scale_of(features),
+        .means = ica_scratch_matrix(scratch, target->n + 1, features->dim),
+        .rows = ica_scratch_array(scratch, result->n_images, sizeof *self.rows),
+    };
     if (scratch->failed) {
         return ica_error_nomem(err, "the folders");
     }
@@ -133,12 +207,18 @@ static enum ica_status choose(struct ica_run_scores *scores, const struct ica_re
         self.likely[row] = ICA_NOISE;
         if (self.given[row] != ICA_NOISE) {
             self.sizes[self.given[row]]++;
+        } else {
+            self.n_new++;
         }
     }
-    /* Categories such as colours are not what makes images look alike. */
+    find_means(&self);
     enum ica_status status = result->descriptions ? ICA_OK : classify(&self, err);
     for (size_t c = 0; c < result->clustering.n_clusters && !status; c++) {
-        choose_for(&self, result, c, folders);
+        if (result->descriptions) {
+            choose_by_category(&self, result, c, folders);
+        } else {
+            choose_by_looks(&self, result, c, folders);
+        }
     }
     return status;
 }

@@ -14,8 +14,9 @@ struct ica_target_folders {
 /* Finish a run that has both new images and examples from the target's folders, instead of
  * ica_run_finish(), and fail like it. `folders` has a number for each file: its folder if it is an
  * example, else ICA_NOISE. Each new image gets a folder, or `target->n` plus its cluster in
- * `*result` if that needs a new one, or keeps ICA_NOISE. The clusters have descriptions only if
- * they are categories or classes. Clear `*result` whatever is returned. */
+ * `*result` if it is of a new kind, or keeps ICA_NOISE. There may be no folders yet. The clusters
+ * have descriptions only if they are categories or classes. Clear `*result` whatever is returned.
+ */
 enum ica_status ica_run_choose_folders(struct ica_run *run,
                                        const struct ica_grouping_options *options,
                                        int32_t folders[], const struct ica_target_folders *target,

@@ -65,11 +65,14 @@ enum ica_status ica_learnt_classes_settle(struct ica_learnt_classes *self,
 static enum ica_status embed(const struct ica_learnt_classes *self, struct ica_run_scores *scores,
                              struct ica_classifier_images *out, struct ica_error *err)
 {
-    *out = (struct ica_classifier_images){scores->features, scores->siglip, 0};
+    *out = (struct ica_classifier_images){scores->features, scores->siglip, 0,
+                                          scores->engine->embedder->model.metric};
     if (self->n_models == 1) {
         return ICA_OK;
     }
-    out->siglip_dim = ica_second_embedder_model(scores->engine->siglip)->dim;
+    const struct ica_model *siglip = ica_second_embedder_model(scores->engine->siglip);
+    out->siglip_dim = siglip->dim;
+    out->metric = siglip->metric;
     enum ica_status status = ica_run_scores_embed_all(scores, err);
     if (!status && (scores->failure.status || ica_run_scores_count_seen(scores) == 0)) {
         status = ica_error_set(err, ICA_EMODEL, "SigLIP could not embed the images. %s",

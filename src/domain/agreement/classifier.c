@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Ridge regression on the examples gives each image a first class. A second regression, on those
  * classes, judges each image by the others (self-training). Scores only rank the classes, so an
- * image's distance from their means decides whether any fits.
+ * image's distance from their means decides whether any fits. A few examples do not show how far
+ * their class reaches, so the image must also be of their kind (likeness.h).
  *
  * The constants were chosen on the tuning sets of bench/quality.md. */
 #include "domain/agreement/classifier.h"
@@ -11,7 +12,9 @@
 #include "domain/agreement/ridge.h"
 #include "domain/clustering/block_loop.h"
 #include "domain/clustering/canonical_order.h"
+#include "domain/clustering/likeness.h"
 #include "domain/vectors/dot.h"
+#include "domain/weight_rows.h"
 
 #define MODEL_WEIGHT 0.4F /* beside SigLIP's embedding */
 #define PENALTY      0.3
@@ -20,6 +23,11 @@
 #define PRIOR_IMAGES 3   /* a class's spread starts as that of all classes, with this weight */
 #define MARGIN       0.6 /* how far a class reaches from its spread towards that of unrelated photos */
 #define SIMILAR      0.15 /* the centred cosine from which an image may follow an answer */
+
+/* SigLIP's embeddings of unrelated images are alike if their style or background is. Its learnt
+ * metric sees through that, and tells one kind by this cosine. */
+#define SAME_KIND_IN_METRIC 0.48
+#define UNRELATED_COSINE    0.45 /* of vectors that include SigLIP's embedding */
 
 /* The lead of an image's drafted class falls from FULL_LEAD to LEAST_LEAD, as the share of
  * corrections among the answers rises to POOR_DRAFT. */
@@ -183,6 +191,14 @@ enum ica_status ica_classifier_learn(struct ica_classifier *out,
 
 /* ---- Sorting ---- */
 
+/* What tells whether an image is of the kind of a class's examples. */
+struct kinds {
+    struct ica_cosine_scale scale;
+    const struct ica_weight_rows *metric; /* may be NULL */
+    double stretch;                       /* brings the last embedding of a vector to length 1 */
+    float **directions;                   /* per class: that of its mean in the metric */
+};
+
 struct sorting {
     const struct ica_classifier *classifier;
     struct table table;
@@ -191,6 +207,7 @@ struct sorting {
     struct table answers;            /* the lesson's answered rows */
     size_t n_corrections;            /* without one, no image leaves its first class */
     double lead;                     /* added to the score of an image's first class */
+    struct kinds kinds;              /* only without a lesson */
 };
 
 static void clear_guesses(struct ica_guess guesses[], size_t n)
@@ -211,13 +228,68 @@ void ica_guess_overrule(struct ica_guess *self, int32_t label)
     }
 }
 
-static bool fits_any(const struct ica_classifier *self, const float *vector)
+/* The direction of a vector or of a mean in the metric. The metric also centres, so a mean must
+ * keep its shorter length until then. */
+static void map(const struct kinds *self, const float *vector, size_t dim, float out[])
 {
+    const struct ica_weight_rows *metric = self->metric;
+    const float *last = vector + dim - metric->dim;
+    for (size_t i = 0; i < metric->n; i++) {
+        double product = ica_dot(metric->weights + i * metric->dim, last, metric->dim);
+        out[i] = (float)((double)metric->biases[i] + self->stretch * product);
+    }
+    (void)ica_unit_length(out, metric->n, out);
+}
+
+static struct kinds find_kinds(const struct ica_classifier *classifier,
+                               const struct ica_classifier_images *images,
+                               struct ica_scratch *scratch)
+{
+    struct kinds self = {ica_cosine_scale_of(images->features), images->metric, 1, NULL};
+    if (!self.metric) {
+        return self;
+    }
+    self.scale.unrelated = UNRELATED_COSINE;
+    self.stretch = images->siglip_dim > 0 ? hypot(1, (double)MODEL_WEIGHT) : 1;
+    self.directions = ica_scratch_matrix(scratch, classifier->n_classes, self.metric->n);
+    for (size_t c = 0; c < classifier->n_classes && !scratch->failed; c++) {
+        map(&self, classifier->classes[c].mean, classifier->dim, self.directions[c]);
+    }
+    return self;
+}
+
+/* `mapped` is the vector's direction in the metric, if there is one. */
+static bool is_of_kind(const struct sorting *self, size_t c, const float *vector,
+                       const float *mapped)
+{
+    const struct kinds *kinds = &self->kinds;
+    const float *mean = self->classifier->classes[c].mean;
+    size_t dim = self->classifier->dim;
+    if (!kinds->metric) {
+        return ica_is_like(kinds->scale, vector, mean, dim);
+    }
+    return ica_dot(mapped, kinds->directions[c], kinds->metric->n) >=
+           SAME_KIND_IN_METRIC * ica_narrowness(kinds->scale, ica_dot(mean, mean, dim));
+}
+
+static bool is_within_reach(const struct ica_learnt_class *class, const float *vector, size_t dim)
+{
+    return 1 - 2 * ica_dot(vector, class->mean, dim) + ica_dot(class->mean, class->mean, dim) <=
+           (double)class->reach;
+}
+
+/* A lesson's classes are whole groups, whose reach is known. `mapped` is a buffer for the metric.
+ */
+static bool fits_any(const struct sorting *self, const float *vector, float mapped[])
+{
+    const struct ica_classifier *classifier = self->classifier;
+    if (self->kinds.metric) {
+        map(&self->kinds, vector, classifier->dim, mapped);
+    }
     bool fits = false;
-    for (size_t c = 0; c < self->n_classes && !fits; c++) {
-        const float *mean = self->classes[c].mean;
-        fits = 1 - 2 * ica_dot(vector, mean, self->dim) + ica_dot(mean, mean, self->dim) <=
-               (double)self->classes[c].reach;
+    for (size_t c = 0; c < classifier->n_classes && !fits; c++) {
+        fits = is_within_reach(&classifier->classes[c], vector, classifier->dim) &&
+               (self->lesson || is_of_kind(self, c, vector, mapped));
     }
     return fits;
 }
@@ -229,14 +301,14 @@ static int32_t first_class(const struct sorting *self, size_t row)
 
 /* An image leaves its first class only to follow a similar answer, so that users see why it moved.
  */
-static int32_t choose(const struct sorting *self, size_t row, int32_t best)
+static int32_t choose(const struct sorting *self, size_t row, int32_t best, float mapped[])
 {
     size_t image = self->table.images[row];
     const float *vector = self->table.ridge.rows[row];
     int32_t first = first_class(self, row);
     if (first == ICA_NONE_OF_THESE) {
         bool fits = self->guesses[image].label != ICA_NONE_OF_THESE ||
-                    fits_any(self->classifier, self->lesson ? self->lesson->rows[image] : vector);
+                    fits_any(self, self->lesson ? self->lesson->rows[image] : vector, mapped);
         return fits ? best : ICA_NONE_OF_THESE;
     }
     if (first == best || self->n_corrections == 0 ||
@@ -283,6 +355,8 @@ static void guess_block(void *context, size_t first, size_t n, struct ica_scratc
     float *buffer = ica_scratch_array(scratch, n, peers->dim * sizeof *buffer);
     const float **weights = ica_scratch_array(scratch, n_classes, sizeof *weights);
     double *scores = ica_scratch_array(scratch, n, n_classes * sizeof *scores);
+    float *mapped =
+        ica_scratch_array(scratch, self->kinds.metric ? self->kinds.metric->n : 0, sizeof *mapped);
     double *votes = ica_scratch_array(scratch, n, n_classes * sizeof *votes);
     if (scratch->failed) {
         return;
@@ -301,7 +375,7 @@ static void guess_block(void *context, size_t first, size_t n, struct ica_scratc
                           (first_class(self, first + i) == (int32_t)c ? self->lead : 0);
         }
         rank(scores + i * n_classes, n_classes, guess);
-        ica_guess_overrule(guess, choose(self, first + i, guess->likely[0]));
+        ica_guess_overrule(guess, choose(self, first + i, guess->likely[0], mapped));
     }
 }
 
@@ -343,7 +417,8 @@ enum ica_status ica_classifier_apply(const struct ica_classifier *self,
     struct sorting sorting = {.classifier = self,
                               .table = make_table(images, NULL, self->n_classes, &scratch)};
     sorting.guesses = ica_scratch_array(&scratch, n, sizeof *sorting.guesses);
-    if (!sorting.guesses) {
+    sorting.kinds = find_kinds(self, images, &scratch);
+    if (scratch.failed) {
         ica_scratch_clear(&scratch);
         return ica_error_nomem(err, "the classes");
     }

@@ -13,11 +13,15 @@
 
 #define ICA_NONE_OF_THESE (-1)
 
+struct ica_weight_rows;
+
 /* Everything is borrowed. */
 struct ica_classifier_images {
     const struct ica_features *features;
     const float *const *siglip; /* per row; a row without one is no example, and fits no class */
     size_t siglip_dim;          /* 0 to use `features` alone */
+    /* The metric of the last embedding that is used (struct ica_model), or NULL. */
+    const struct ica_weight_rows *metric;
 };
 
 /* An image's vector is its two embeddings, joined and of unit length. */

@@ -15,6 +15,7 @@
 
 #include "domain/clustering/auto/kind_tree.h"
 #include "domain/clustering/canonical_order.h"
+#include "domain/clustering/likeness.h"
 #include "domain/vectors/dot.h"
 
 #define MIN_GROUP_SIZE   3
@@ -49,26 +50,6 @@ struct cut {
 size_t ica_min_group_size(size_t n_images)
 {
     return MIN_GROUP_SIZE + (size_t)round(GROUP_SIZE_SCALE * sqrt((double)n_images));
-}
-
-static bool has_negative_values(const struct ica_features *features)
-{
-    for (size_t i = 0; i < features->n * features->dim; i++) {
-        if (features->embeddings[i] < 0) {
-            return true;
-        }
-    }
-    return false;
-}
-
-/* Parts that are less alike are never one group. Unrelated images have a cosine near 0 in DINOv2,
- * 0.3 after a convolutional network's ReLU, and 0.5 in CLIP and SigLIP. */
-static double min_cosine(const struct ica_features *features)
-{
-    return features->is_mapped             ? 0.3
-           : features->is_image_text       ? 0.6
-           : has_negative_values(features) ? 0.15
-                                           : 0.38;
 }
 
 static bool has_related_parts(const struct cut *self, const struct ica_branch *branch)
@@ -281,7 +262,7 @@ enum ica_status ica_visual_groups_find(const struct ica_features *features, stru
 {
     size_t n = features->n;
     struct ica_scratch scratch = {0};
-    struct cut cut = {.min_cosine = min_cosine(features),
+    struct cut cut = {.min_cosine = ica_cosine_scale_of(features).related,
                       .heads = ica_scratch_array(&scratch, 2 * n, sizeof *cut.heads),
                       .groups = ica_scratch_array(&scratch, 2 * n, sizeof *cut.groups),
                       .sums = ica_scratch_array(&scratch, 2 * n, sizeof *cut.sums)};
