@@ -16,6 +16,7 @@ set(inner_loops
   domain/quality/focus.c
   domain/quality/luma_plane.c
   domain/quality/measurements.c
+  domain/quality/page_orientation.c
   domain/vectors/cholesky.c
   domain/vectors/dot.c)
 set_source_files_properties(${inner_loops} domain/clustering/auto/kind_tree.c

@@ -4,6 +4,7 @@ import contextlib
 import csv
 import io
 import json
+import math
 import os
 import pathlib
 import shutil
@@ -24,6 +25,16 @@ ONE_GROUP = ("--strategy", "kmeans", "--clusters", "1")
 
 def flags_of(images, name):
     return {image[name].removeprefix("./"): image["quality"]["flags"] for image in images if image["quality"]["flags"]}
+
+
+def page_of_text():
+    """Rows of grey pixels. The letters are strokes, of which every fourth rises above the others, and the lines are ragged."""
+    rows = [bytes([255] * 600)] * 60
+    for line in range(40):
+        end = 540 - line * 37 % 300
+        rows += [bytes(0 if 60 <= x < end and x % period == 0 else 255 for x in range(600)) for period in [12] * 3 + [3] * 5]
+        rows += [rows[0]] * 8
+    return rows + [rows[0]] * 100
 
 
 class Quality(CollectionTest):
@@ -72,6 +83,26 @@ class Quality(CollectionTest):
         for language, name in (("en", "blank black picture"), ("es", "foto negra vacía")):
             done = self.run_program("cluster", "=black.png", "-f", "json", "--language", language)
             self.assertEqual(json.loads(done.stdout)["clusters"][0]["description"], name)
+
+    def test_blank_pages_get_no_word_from_their_files(self):
+        self.write([(f"back-{n}.png", png(640, 480, (255 - n,) * 3)) for n in range(3)])
+        done = self.run_program("cluster", "back-0.png", "back-1.png", "back-2.png", "mug.jpg", "-f", "json")
+        self.assertEqual(json.loads(done.stdout)["clusters"][0]["description"], "blank white pictures")
+
+    def test_models_see_a_turned_page_upright(self):
+        rows = page_of_text()
+        for turn in range(4):
+            self.write([(f"{turn}.pgm", b"P5 %d %d 255\n" % (len(rows[0]), len(rows)) + b"".join(rows))])
+            rows = [bytes(column) for column in zip(*reversed(rows), strict=True)]
+
+        def cosines(*flags):
+            lines = self.run_program("embed", *(f"{turn}.pgm" for turn in range(4)), *flags).stdout.splitlines()
+            found = {row["path"]: row["embedding"] for row in map(json.loads, lines)}
+            upright, *turned = ([x / math.hypot(*vector) for x in vector] for _, vector in sorted(found.items()))
+            return [sum(x * y for x, y in zip(upright, vector, strict=True)) for vector in turned]
+
+        self.assertGreater(min(cosines()), 0.98)
+        self.assertLess(cosines("--pixels", "exact")[0], 0.9)
 
     def test_the_samples_have_no_faults(self):
         self.assertEqual(self.run_program("issues", SAMPLES).stdout, "")

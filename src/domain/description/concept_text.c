@@ -430,7 +430,8 @@ static enum ica_status tell_apart(const struct namer *self, size_t n, struct ica
             }
             if (end - start > 1) {
                 take_step(self, self->order + start, end - start, step);
-            } else if (step == FIRST_FACT && first->is_broad && !*first->label) {
+            } else if (step == FIRST_FACT && first->is_broad && !*first->label &&
+                       !self->groups[self->order[start]].draft.is_blank) { /* it has no subject */
                 ica_fact_append(self->input, self->order[start], ICA_FACT_WORDS, first->text);
             }
         }

@@ -35,6 +35,7 @@ enum ica_photo_trait {
     ICA_TRAIT_TURNED = 128,    /* its orientation is a sidecar's, which browsers do not see */
     ICA_TRAIT_STRETCHED =
         256, /* its samples use so little of their range that browsers show nothing */
+    ICA_TRAIT_TURNED_PAGE = 1024, /* its text is not upright, so models see it turned */
     /* Clean-up never suggests removing a photo that has one of these. */
     ICA_PROTECTING_TRAITS = (ICA_ALL_TRAITS & ~ICA_TRAIT_VIDEO) | ICA_TRAIT_IN_LIBRARY,
 };

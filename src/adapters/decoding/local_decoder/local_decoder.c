@@ -17,6 +17,7 @@
 #include "domain/image/raster_sink.h"
 #include "domain/image/resize.h"
 #include "domain/quality/assessment.h"
+#include "domain/quality/page_orientation.h"
 #include "support/xmp/embedded_metadata.h"
 #include "support/xmp/xmp_visit.h"
 
@@ -184,6 +185,27 @@ static enum ica_status make_model_picture(struct local_decoder *decoder,
     enum ica_status status = ica_pixels_init(out, crop.size, n * crop.size, ICA_PIXELS_RGB, err);
     for (uint32_t i = 0; i < n && !status; i++) {
         status = add_square(decoder, sink, crop, i, n, info->orientation, out, err);
+    }
+    return status;
+}
+
+/* Only the models see a turned page upright; it is shown as its file says. */
+static enum ica_status make_model_pictures(struct local_decoder *decoder,
+                                           const struct ica_raster_sink *sink,
+                                           const struct ica_decode_request *request,
+                                           struct ica_decoded *out, struct ica_error *err)
+{
+    struct ica_image_info seen = out->info;
+    enum ica_status status =
+        request->exact ? ICA_OK : ica_page_orientation(&sink->raster, &seen.orientation, err);
+    out->info.facts.traits |=
+        seen.orientation != out->info.orientation ? ICA_TRAIT_TURNED_PAGE : 0U;
+    if (!status) {
+        status = make_model_picture(decoder, sink, request->crop, &seen, &out->model, err);
+    }
+    if (!status && request->second_crop.size) {
+        status =
+            make_model_picture(decoder, sink, request->second_crop, &seen, &out->second_model, err);
     }
     return status;
 }
@@ -363,11 +385,7 @@ static enum ica_status decode_picture(struct local_decoder *decoder, const struc
     out->info.incomplete = sink.incomplete;
     out->info.facts.traits |= sink.is_stretched ? ICA_TRAIT_STRETCHED : 0U;
     if (!status) {
-        status = make_model_picture(decoder, &sink, request->crop, &out->info, &out->model, err);
-    }
-    if (!status && request->second_crop.size) {
-        status = make_model_picture(decoder, &sink, request->second_crop, &out->info,
-                                    &out->second_model, err);
+        status = make_model_pictures(decoder, &sink, request, out, err);
     }
     if (!status && thumbnail_side) {
         status = make_small_picture(decoder, &sink, thumbnail_side, out->info.orientation,
