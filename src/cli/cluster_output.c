@@ -112,9 +112,12 @@ void ica_output_tell_strays(const struct ica_settings *settings, const struct ic
     ica_complain(settings->skip_screenshots
                      ? "left out %zu %s:"
                      : "the export includes %zu %s, which --skip-screenshots leaves out:",
-                 strays->n,
-                 strays->n == 1 ? "screenshot or document from another folder"
-                                : "screenshots or documents from other folders");
+                 strays->n, strays->n == 1 ? "screenshot or document" : "screenshots or documents");
+    ica_output_list_strays(strays);
+}
+
+void ica_output_list_strays(const struct ica_strays *strays)
+{
     for (size_t i = 0; i < strays->n && i < MAX_WARNINGS; i++) {
         ica_complain("  %s", strays->rest.images[strays->rows[i]].id);
     }

@@ -50,6 +50,9 @@ enum ica_status ica_output_enlarge(const struct ica_output *output, struct ica_r
 /* Say on stderr which strays are exported, or left out. */
 void ica_output_tell_strays(const struct ica_settings *settings, const struct ica_strays *strays);
 
+/* Print the first few of them to stderr. */
+void ica_output_list_strays(const struct ica_strays *strays);
+
 /* Fill the folders (with `progress`), write the gallery, and print the result. `sources` are used
  * only if ica_output_has_files(). A failed copy does not stop the work; its error is returned at
  * the end. */

@@ -132,18 +132,24 @@ pageTest("a trip is previewed and sent", () => `${server.url}#/c/${id}`, { width
   const client = new Client(page);
   const dialog = page.locator("dialog.export");
   const stray = dialog.getByRole("checkbox", { name: STRAY });
+  const beside = dialog.getByRole("checkbox", { name: "Lisbon/Screenshot_20250712-133000.png" });
   const count = (ticked) => dialog.getByText(plural("export.ticked", 6, { ticked })).waitFor();
   const preview = async (kind) => {
     await client.previewExport(kind);
-    await dialog.getByText(plural("export.strays", 1)).waitFor();
+    await dialog.getByText(plural("export.strays", kind === "zip" ? 1 : 2)).waitFor();
   };
   const download = () => client.download(() => client.confirmExport());
   await client.waitForResults();
 
   await context.test("the whole collection, in one file and by date", async () => {
     await preview("gallery");
-    await count(5);
+    await count(4);
     assert.equal(await stray.isChecked(), false);
+    await client.pickKind("zip");
+    await count(5);
+    await client.pickKind("gallery");
+    await beside.check();
+    await count(5);
     await dialog.getByText(plural("export.stills", 1)).waitFor();
     await assertFits(page, "the preview");
     await assertAccessible(page, "the preview");
@@ -155,6 +161,7 @@ pageTest("a trip is previewed and sent", () => `${server.url}#/c/${id}`, { width
   await context.test("the event, as a folder with file names", async () => {
     await preview("gallery");
     assert.match(await dialog.getByLabel(t("export.title")).inputValue(), /^Lisbon/);
+    await beside.check();
     await client.pickKind("folder");
     await dialog.getByLabel(t("export.showNames")).check();
     await checkFolder(await download());

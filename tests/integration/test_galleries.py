@@ -20,7 +20,8 @@ from trip_folder import SHAPES, STRAY
 
 HOSTILE = '</title><script>alert(1)</script> & "{{body}}"'
 METADATA = rb"Exif|secret|38\.72|loci|\xa9xyz"
-ALL = list(SHAPES.values())
+SCREENSHOTS = [name for name in SHAPES if "Screenshot" in name]
+SENT = [shape for name, shape in SHAPES.items() if name not in SCREENSHOTS]
 
 
 def shapes_in(page):
@@ -64,13 +65,14 @@ class Galleries(CollectionTest):
         return done.stderr
 
     def test_events_are_one_file_of_large_photos_by_date_without_metadata(self):
-        self.assertIn(f"--skip-screenshots leaves out:\nimage-cluster-ai:   {STRAY}\n", self.told("show", "Roll", "--gallery", self.page))
+        self.assertIn(f"warning: the gallery leaves out 2 screenshots or documents:\nimage-cluster-ai:   {STRAY}\n",
+                      self.told("show", "Roll", "--gallery", self.page, "--quiet"))
         page = self.page.read_text()
         self.assertIn("<title>Roll</title>", page)
-        self.assertEqual(shapes_in(page), ALL)
+        self.assertEqual(shapes_in(page), SENT)
         self.assertNotRegex(page, r"secret|Screenshot|VID_|\.mp4")
         pictures = pictures_in(page)
-        self.assertEqual(list(map(size_of, pictures)), [(1600, 1067), *ALL[1:]])
+        self.assertEqual(list(map(size_of, pictures)), [(1600, 1067), *SENT[1:]])
         self.assertRegex((self.photos / "Lisbon/secret-a.jpg").read_bytes(), METADATA)
         self.assertNotRegex(b"".join(pictures), METADATA)
         self.assertIn("secret-a.jpg", self.command("show", "Roll", "--format", "html"))
@@ -88,7 +90,7 @@ class Galleries(CollectionTest):
             server.decide(url, kind="hide", images=[ids[names[0]]], on=True)
             self.assertEqual(server.request("GET", f"{url}/images/{ids[names[0]]}/clip").status, 404)
         self.command("undo", "Roll")
-        self.assertIn(STRAY, self.told("albums", "Roll", "show", HOSTILE, "--gallery", f"{site}/", "--skip-screenshots"))
+        self.assertIn(STRAY, self.told("albums", "Roll", "show", HOSTILE, "--gallery", f"{site}/"))
         page = (site / "index.html").read_text()
         self.assertEqual(shapes_in(page), [SHAPES[names[i]] for i in (0, 1, 4)])
         self.assertEqual([html.unescape(text) for text in re.findall("<(?:title|h1)>([^<]*)<", page)], [HOSTILE] * 2)
@@ -130,12 +132,17 @@ class Galleries(CollectionTest):
         self.command("albums", "Roll", "show", "Views", "--gallery", self.page)
         self.assertEqual(list(map(size_of, pictures_in(self.page.read_text()))), [(3577, 537), (537, 3577)])
 
+    def test_an_album_of_screenshots_can_be_sent(self):
+        self.command("albums", "Roll", "add", "Chats", *SCREENSHOTS)
+        self.assertNotIn("leaves out", self.told("albums", "Roll", "show", "Chats", "--gallery", self.page))
+        self.assertEqual(shapes_in(self.page.read_text()), [SHAPES[name] for name in SCREENSHOTS])
+
     def test_a_screenshot_that_is_an_event_of_its_own_is_a_stray(self):
         (self.photos / STRAY).rename(self.photos / "Screenshots/Screenshot_20210101-120000.png")
         self.command("update", "Roll")
         links = self.folder / "links"
         report = self.command("show", "Roll", "--gallery", self.page, "--link-to", links, "--format", "html", "--skip-screenshots")
-        self.assertEqual(len(pictures_in(self.page.read_text())), 5)
+        self.assertEqual(len(pictures_in(self.page.read_text())), 4)
         self.assertNotIn("Screenshot_2021", report)
         self.assertEqual([path.name[:4] for path in links.iterdir()], ["2025"])
 
@@ -155,21 +162,21 @@ class Galleries(CollectionTest):
                                    *support.SMALL_MODEL, *flags], capture_output=True, text=True, check=True).stderr
 
         for name, run in (("show", lambda *flags: self.told("show", "Roll", *flags)), ("cluster", cluster)):
-            for flags, words, n in (((), "the export includes 1 screenshot", 6), (("--skip-screenshots",), "left out 1 screenshot", 5)):
+            for flags, words, n in (((), "the export includes 2 screenshots", 6), (("--skip-screenshots",), "left out 2 screenshots", 4)):
                 with self.subTest(command=name, flags=flags):
                     links = self.folder / f"{name}{n}"
                     self.assertEqual(run("--link-to", links, "--gallery", self.page, *flags).count(words), 1)
                     linked = [path.name for path in links.glob("*/*")]
                     self.assertEqual((len(linked), STRAY.split("/")[1] in linked), (n, n == 6))
-                    self.assertEqual(len(pictures_in(self.page.read_text())), n)
-        self.assertIn("<h1>5 images in 1 group</h1>", self.page.read_text())
+                    self.assertEqual(len(pictures_in(self.page.read_text())), 4 if name == "show" else n)
+        self.assertIn("<h1>4 images in 1 group</h1>", self.page.read_text())
         self.assertEqual(max(size_of(picture)[0] for picture in pictures_in(self.page.read_text())), 1600)
         with self.serve() as server:
             url = "/v1/collections/" + server.get("/v1/collections")["collections"][0]["id"]
             whole, rest = server.get(url + "/files"), server.get(url + "/files?skip_screenshots=true")
-        self.assertEqual([file["name"] for file in whole["files"] if file["image"] in whole["screenshots"]], [STRAY])
+        self.assertCountEqual([file["name"] for file in whole["files"] if file["image"] in whole["screenshots"]], SCREENSHOTS)
         self.assertIn("skip_screenshots=true", whole["warning"])
-        self.assertEqual(rest, {"files": [file for file in whole["files"] if file["name"] != STRAY], "screenshots": whole["screenshots"]})
+        self.assertEqual(rest, {"files": [file for file in whole["files"] if file["name"] not in SCREENSHOTS], "screenshots": whole["screenshots"]})
 
 
 if __name__ == "__main__":

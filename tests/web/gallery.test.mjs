@@ -6,7 +6,7 @@ import { createHash } from "node:crypto";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
 
-import { straysAmong } from "../../web/js/export/strays.js";
+import { screenshotsAmong, straysAmong } from "../../web/js/export/strays.js";
 
 const read = (path) => readFileSync(new URL(path, import.meta.url), "utf8");
 
@@ -25,6 +25,6 @@ for (const line of read("../data/shared-rules/strays.txt").split("\n").filter((o
       const [path, ...tags] = entry.replace("!", "").split("=");
       return { path, tags, isStray: entry.startsWith("!") };
     }));
-    assert.deepEqual(straysAmong(groups), groups.flat().filter(({ isStray }) => isStray));
+    assert.deepEqual(new Set([...straysAmong(groups), ...screenshotsAmong(groups.flat())]), new Set(groups.flat().filter(({ isStray }) => isStray)));
   });
 }

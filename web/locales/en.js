@@ -216,8 +216,8 @@ export default {
     contents: "Photos to export",
     ticked: { one: "{ticked} of {count} photo", other: "{ticked} of {count} photos" },
     strays: {
-      one: "{count} screenshot or document from another folder is left out. Tick it to include it.",
-      other: "{count} screenshots or documents from other folders are left out. Tick them to include them.",
+      one: "{count} screenshot or document is left out. Tick it to include it.",
+      other: "{count} screenshots or documents are left out. Tick them to include them.",
     },
     as: "Export as",
     kind: {

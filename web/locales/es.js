@@ -219,8 +219,8 @@ export default {
     contents: "Fotos que se exportan",
     ticked: { one: "{ticked} de {count} foto", other: "{ticked} de {count} fotos" },
     strays: {
-      one: "{count} captura de pantalla o documento de otra carpeta se queda fuera. Márcalo para incluirlo.",
-      other: "{count} capturas de pantalla o documentos de otras carpetas se quedan fuera. Márcalos para incluirlos.",
+      one: "{count} captura de pantalla o documento se queda fuera. Márcalo para incluirlo.",
+      other: "{count} capturas de pantalla o documentos se quedan fuera. Márcalos para incluirlos.",
     },
     as: "Exportar como",
     kind: {

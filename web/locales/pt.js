@@ -220,8 +220,8 @@ export default {
     contents: "Fotos a exportar",
     ticked: { one: "{ticked} de {count} foto", other: "{ticked} de {count} fotos" },
     strays: {
-      one: "{count} captura de tela ou documento de outra pasta fica de fora. Marque para incluir.",
-      other: "{count} capturas de tela ou documentos de outras pastas ficam de fora. Marque para incluir.",
+      one: "{count} captura de tela ou documento fica de fora. Marque para incluir.",
+      other: "{count} capturas de tela ou documentos ficam de fora. Marque para incluir.",
     },
     as: "Exportar como",
     kind: {

@@ -243,6 +243,16 @@ static enum ica_status prepare_target(struct gallery *self, struct ica_error *er
     return status ? status : ica_gallery_folder_begin(path, &self->mark, err);
 }
 
+/* Also with --quiet, since nobody asked for it. */
+static void tell_strays(const struct ica_strays *strays)
+{
+    if (strays->n > 0) {
+        ica_complain("warning: the gallery leaves out %zu screenshot%s or document%s:", strays->n,
+                     ica_plural(strays->n), ica_plural(strays->n));
+        ica_output_list_strays(strays);
+    }
+}
+
 enum ica_status ica_photo_gallery_write(const struct ica_collection_command *command,
                                         const struct ica_gallery_contents *contents,
                                         struct ica_error *err)
@@ -264,11 +274,10 @@ enum ica_status ica_photo_gallery_write(const struct ica_collection_command *com
     status = status ? status : prepare_target(&self, err);
     status =
         status ? status : ica_strays_find(&strays, all, self.outline.images, &self.memory, err);
-    if (!status && !*ica_folders_wanted(settings, NULL).path) { /* Folders have the same warning. */
-        ica_output_tell_strays(settings, &strays);
+    if (!status) {
+        tell_strays(&strays);
     }
-    status =
-        status ? status : add_photos(&self, settings->skip_screenshots ? &strays.rest : all, err);
+    status = status ? status : add_photos(&self, &strays.rest, err);
     status = status ? status : write_page(&self, contents->title, err);
     ica_gallery_folder_end(settings->gallery, self.mark, !status);
     ica_collection_result_clear(&self.outline);

@@ -21,7 +21,7 @@ struct ica_gallery_contents {
 };
 
 /* Call it if `*settings->gallery`, after ica_export_check(). It checks the path, shows progress,
- * and warns of screenshots or obeys --skip-screenshots. */
+ * and says which screenshots it leaves out. */
 enum ica_status ica_photo_gallery_write(const struct ica_collection_command *command,
                                         const struct ica_gallery_contents *contents,
                                         struct ica_error *err) ICA_MUST_CHECK;

@@ -6,6 +6,10 @@
 
 #include "base/memory.h"
 
+/* An export with a smaller share of photos is one of screenshots, a few of which were taken for
+ * photos. */
+#define FEW_PHOTOS 0.25
+
 static size_t folder_length(const char *path, size_t length)
 {
     while (length > 0 && path[length - 1] != '/') {
@@ -38,19 +42,27 @@ static bool is_named_screenshot(const char *path)
     return is_found;
 }
 
-static bool has_document_tag(const char *tags)
+static bool has_tag(const struct ica_result *result,
+                    const struct ica_collection_image *const stored[], size_t row, const char *tag)
 {
-    return strstr(tags, "screenshot") || strstr(tags, "document");
+    bool is_tagged = stored && strstr(stored[row]->tags, tag);
+    for (size_t t = 0; !stored && result->tags && t < result->tags[row].n; t++) {
+        is_tagged |= strstr(result->tags[row].items[t].name, tag) != NULL;
+    }
+    return is_tagged;
+}
+
+static bool is_screenshot(const struct ica_result *result,
+                          const struct ica_collection_image *const stored[], size_t row)
+{
+    return has_tag(result, stored, row, "screenshot") ||
+           is_named_screenshot(result->images[row].id);
 }
 
 static bool is_document(const struct ica_result *result,
                         const struct ica_collection_image *const stored[], size_t row)
 {
-    bool is_tagged = stored && has_document_tag(stored[row]->tags);
-    for (size_t t = 0; !stored && result->tags && t < result->tags[row].n; t++) {
-        is_tagged |= has_document_tag(result->tags[row].items[t].name);
-    }
-    return is_tagged || is_named_screenshot(result->images[row].id);
+    return is_screenshot(result, stored, row) || has_tag(result, stored, row, "document");
 }
 
 /* Put the paths of the photos in the `n` clusters into `photos`, by folder. Returns how many. */
@@ -113,6 +125,7 @@ enum ica_status ica_strays_find(struct ica_strays *out, const struct ica_result 
     }
     out->rest.clustering.clusters = clusters;
     const size_t n_photos = list_photos(result, stored, all->clusters, all->n_clusters, photos);
+    const bool is_of_photos = (double)n_photos >= FEW_PHOTOS * (double)n_members;
     for (size_t c = 0; c < all->n_clusters; c++) {
         const struct ica_cluster *cluster = &all->clusters[c];
         const size_t n_own = list_photos(result, stored, cluster, 1, own);
@@ -121,8 +134,10 @@ enum ica_status ica_strays_find(struct ica_strays *out, const struct ica_result 
         for (size_t m = 0; m < cluster->n_members; m++) {
             size_t row = cluster->members[m];
             const char *path = result->images[row].id;
-            if (n_photos == 0 || bsearch(&path, n_own ? own : photos, n_own ? n_own : n_photos,
-                                         sizeof *photos, by_folder)) {
+            bool is_from_elsewhere =
+                n_photos > 0 && !bsearch(&path, n_own ? own : photos, n_own ? n_own : n_photos,
+                                         sizeof *photos, by_folder);
+            if (!is_from_elsewhere && !(is_of_photos && is_screenshot(result, stored, row))) {
                 *kept++ = row;
             } else {
                 out->rows[out->n++] = row;

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* A stray is a screenshot or document whose folder holds none of its group's photos, or if its
- * group has no photos, none of any group's. Events take such images in by their dates, and they are
+ * group has no photos, none of any group's. A screenshot beside the photos is one too, unless the
+ * export has hardly any photos. Events take such images in by their dates, and they are
  * often private. The page has the same rule in web/js/export/strays.js. */
 #ifndef ICA_DOMAIN_EVENTS_STRAYS_H
 #define ICA_DOMAIN_EVENTS_STRAYS_H

@@ -20,7 +20,7 @@
 
 #define NS_PER_S 1000000000
 #define HAS_SCREENSHOTS                                                                            \
-    "The files include screenshots or documents from other folders than their groups' photos. "    \
+    "The files include screenshots, or documents from other folders than their groups' photos. "   \
     "Add skip_screenshots=true to leave them out."
 
 struct parameters {

@@ -4,7 +4,7 @@ import { criterionName } from "../collection/criterion.js";
 import { OTHER_THEME } from "../collection/themes.js";
 import { DATASET_KINDS } from "../export/export.js";
 import { foldersOf } from "../export/folders.js";
-import { straysAmong } from "../export/strays.js";
+import { screenshotsAmong, straysAmong } from "../export/strays.js";
 import { plural, t } from "../i18n.js";
 import { button, element } from "./element.js";
 import { datasetOptions } from "./export-datasets.js";
@@ -16,6 +16,7 @@ import { VirtualGrid } from "./virtual-grid.js";
 
 const MAIN_KINDS = ["zip", "gallery", "csv"];
 const PHOTO_KINDS = ["zip", "gallery", "folder"]; // They hold the photos, which can be unticked.
+const GALLERY_KINDS = ["gallery", "folder"];
 const MANY = 200; // With more images, the pictures of one file are too small for a large screen.
 const FOLDER_PX = 48;
 
@@ -88,6 +89,9 @@ class ExportDialog {
   #leftOut = new Set();
   /** @type {string[]} */
   #strays = [];
+  /** @type {string[]} The screenshots beside the photos. An archive of groups keeps them, but a gallery is for sending. */
+  #screenshots = [];
+  #isForSending = false;
   /** @type {{shots: string[][], twins: Set<string>}} */
   #known = { shots: [], twins: new Set() };
   #draws = 0;
@@ -153,6 +157,7 @@ class ExportDialog {
       ...(isWhole && address && !byEvent ? DATASET_KINDS : [])];
     const onchange = () => {
       this.#photos.open ||= this.#kind !== "zip";
+      this.#followKind();
       this.#draw();
     };
     const radios = (/** @type {string[]} */ kinds) => element("div", { className: "export-kinds" }, ...kinds.map((value) =>
@@ -177,7 +182,7 @@ class ExportDialog {
 
   /** The ticked images that a gallery leaves out for a better file of the same shot. */
   get #repeats() {
-    const left = new Set(["gallery", "folder"].includes(this.#kind) ? this.#ticked : []);
+    const left = new Set(GALLERY_KINDS.includes(this.#kind) ? this.#ticked : []);
     return new Set(this.#known.shots.flatMap((shot) => shot.filter((id) => left.has(id)).slice(1)));
   }
 
@@ -187,19 +192,35 @@ class ExportDialog {
     this.#known = await collection.shots?.() ?? this.#known;
     const listed = (/** @type {string} */ id) => ({ id, path: images.get(id)?.path ?? id,
       tags: images.get(id)?.record?.tags ?? collection.image(id)?.tags?.map((/** @type {{name: string}} */ tag) => tag.name) ?? [] });
-    this.#strays = straysAmong(this.#sections.map((section) => section.ids.map(listed))).map(({ id }) => id);
+    const groups = this.#sections.map((section) => section.ids.map(listed));
+    const strays = new Set(straysAmong(groups).map(({ id }) => id));
+    this.#strays = [...strays];
+    this.#screenshots = screenshotsAmong(groups.flat()).map(({ id }) => id).filter((id) => !strays.has(id) && !this.#known.twins.has(id));
     [...this.#strays, ...this.#all.filter((id) => this.#known.twins.has(id))].forEach((id) => this.#leftOut.add(id));
     this.#photos.open ||= this.#leftOut.size > 0 || this.#kind !== "zip" || this.#sections.length === 1;
-    this.#grid.items = [...new Set([...this.#leftOut, ...this.#all])]; // The unticked come first, right below the sentence about them.
     this.#isLoaded = true;
+    this.#followKind();
     this.#draw();
+  }
+
+  /** Unticks the screenshots for a gallery, and ticks them again for another kind. */
+  #followKind() {
+    if (!this.#isLoaded) {
+      return;
+    }
+    if (this.#isForSending !== GALLERY_KINDS.includes(this.#kind)) {
+      this.#isForSending = !this.#isForSending;
+      this.#screenshots.forEach((id) => (this.#isForSending ? this.#leftOut.add(id) : this.#leftOut.delete(id)));
+    }
+    this.#grid.items = [...new Set([...this.#leftOut, ...this.#all])]; // The unticked come first, right below the sentence about them.
+    this.#grid.markAll();
   }
 
   #draw() {
     const [kind, ticked, leftOut] = [this.#kind, this.#ticked, this.#leftOut];
     const [isZip, hasPhotos, isDataset] = [kind === "zip", PHOTO_KINDS.includes(kind), DATASET_KINDS.includes(kind)];
     const nClips = kind === "gallery" ? ticked.filter((id) => this.#images.get(id)?.duration).length : 0;
-    this.#warning.textContent = sentences({ strays: this.#strays.filter((id) => leftOut.has(id)).length,
+    this.#warning.textContent = sentences({ strays: [...this.#strays, ...this.#screenshots].filter((id) => leftOut.has(id)).length,
       twins: [...leftOut].filter((id) => this.#known.twins.has(id)).length });
     this.#warning.hidden = !hasPhotos || !this.#warning.textContent;
     this.#about.textContent = `${t(`export.about.${kind}`)} ${sentences({ stills: nClips, repeats: this.#repeats.size })}`;
@@ -240,7 +261,7 @@ class ExportDialog {
     const dropped = new Set([...this.#leftOut, ...this.#repeats]);
     this.#dialog.close();
     this.#progress.run(kind, this.#collection, this.#images, { ...this.#naming, groups, dataset: this.#dataset.options,
-      title: this.#name.value.trim() || (["gallery", "folder"].includes(kind) ? t("export.untitled") : undefined),
+      title: this.#name.value.trim() || (GALLERY_KINDS.includes(kind) ? t("export.untitled") : undefined),
       only: isWhole && ticked.length === this.#all.length ? undefined : ticked,
       sections: this.#sections.map((section) => ({ ...section, ids: section.ids.filter((id) => !dropped.has(id)) }))
         .filter((section) => section.ids.length > 0),
