@@ -122,6 +122,7 @@ enum ica_status ica_collection_files_find(struct ica_collection_files *out,
                                     .found = &out->found,
                                     .takeout = config->takeout,
                                     .withheld = {.folder = folder, .excluded = config->excluded}};
+    out->sources.splits = ica_split_layout_find(snapshot->images->items, snapshot->images->n);
     if (!status && *folder && ica_clustering_has_events(&out->outline.result.clustering)) {
         status =
             find_videos(&out->found, config, &snapshot->collection, result_options->monitor, err);

@@ -17,6 +17,7 @@
 #include "domain/file_names/file_names.h"
 #include "domain/themes/contents.h"
 #include "exports/copy_names.h"
+#include "exports/split_folders.h"
 #include "support/files/system_folder.h"
 
 struct folder_name {
@@ -509,10 +510,13 @@ enum ica_status ica_folder_plan_make(struct ica_folder_plan *plan,
         return add_to_sorted(plan, err);
     }
     if (result->has_classes) {
-        return add_classes(plan, err);
+        status = add_classes(plan, err);
+    } else if (ica_clustering_has_events(&result->clustering)) {
+        status = add_events(plan, images, monitor, err);
+    } else {
+        status = add_all(plan, NULL, err);
     }
-    return ica_clustering_has_events(&result->clustering) ? add_events(plan, images, monitor, err)
-                                                          : add_all(plan, NULL, err);
+    return status ? status : ica_folder_plan_split(plan, err);
 }
 
 static enum ica_status list_folder(const struct ica_folder_plan *plan,

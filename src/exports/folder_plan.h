@@ -7,6 +7,7 @@
 #ifndef ICA_EXPORTS_FOLDER_PLAN_H
 #define ICA_EXPORTS_FOLDER_PLAN_H
 
+#include "domain/dataset/dataset.h"
 #include "domain/events/capture.h"
 #include "domain/events/strays.h"
 #include "domain/file_names/file_names.h"
@@ -65,7 +66,8 @@ struct ica_export_sources {
     ica_takeout_read *takeout;          /* reads the dates of videos; may be NULL */
     struct ica_withheld_images withheld;
     const struct ica_collection_image *const *stored; /* one per image of a collection, or NULL */
-    const struct ica_additions *additions;            /* NULL unless the target is sorted already */
+    struct ica_split_layout splits;        /* of the stored images' paths; may be all zero */
+    const struct ica_additions *additions; /* NULL unless the target is sorted already */
     const char *target; /* a folder whose files ica_folder_plan_list() allows for, or NULL */
     bool is_linked;     /* those files are symbolic links */
     bool skips_strays;

@@ -83,6 +83,21 @@ class Labels(CollectionTest):
             self.assertIn(reason, self.run_command("export", "photos", "--copy-to", folder).stderr)
         self.command("show", "photos", "--copy-to", self.folder / "a/b", "--gallery", self.folder / "c/d.html")
 
+    def test_folders_of_groups_keep_the_splits_apart(self):
+        names = [f"{split}/{colour}/{split}-{colour}.png" for split in ("train", "test") for colour in ("red", "blue")]
+        self.write([(name, photo(name.split("/")[1], i)) for i, name in enumerate(names)] + [("preview.png", photo("red", 9))])
+        self.command("add", self.photos, "--strategy", "kmeans", "--clusters", "2")
+        out = self.folder / "out"
+        for _ in range(2):
+            self.command("show", "photos", "--copy-to", out)
+        copies = {path.stem: path.relative_to(out).parts[:-1] for path in out.rglob("*.png")}
+        [red], [_, blue] = copies["preview"], copies["test-blue"]
+        self.assertEqual(copies, {"preview": (red,)} | {f"{split}-{colour}": (split, group) for split in ("train", "test")
+                                                        for colour, group in (("red", red), ("blue", blue))})
+        with self.serve() as server:
+            files = server.get("/v1/collections/" + server.get("/v1/collections")["collections"][0]["id"] + "/files")["files"]
+        self.assertCountEqual([file["target"] for file in files], [str(path.relative_to(out)) for path in out.rglob("*.png")])
+
     def test_train_can_be_a_class(self):
         self.write([("train/1.jpg", SAMPLES[0]), ("test tube/1.jpg", SAMPLES[0]), ("bus/1.jpg", SAMPLES[5])])
         self.command("add", self.photos)

@@ -169,6 +169,13 @@ bool ica_split_is_held_out(const struct ica_split_layout *layout, const char *pa
     return find_split(layout, path, &folder, affix) & (VALIDATION | TEST);
 }
 
+const char *ica_split_of(const struct ica_split_layout *layout, const char *path)
+{
+    const char *folder;
+    char affix[MAX_AFFIX_BYTES];
+    return find_split(layout, path, &folder, affix) ? folder : "";
+}
+
 /* The folders of `path` that make up its class: all but `split` (NULL if there is none), folders
  * such as "images" in a split or a class, and the repetition that unpacking leaves in
  * "train/train/cat".

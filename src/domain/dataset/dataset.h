@@ -107,6 +107,9 @@ struct ica_split_layout ica_split_layout_find(const struct ica_collection_image 
 /* Whether the image at `path`, one of the layout's, is in a validation or test split. */
 bool ica_split_is_held_out(const struct ica_split_layout *layout, const char *path);
 
+/* Where the name of its split begins in `path`; it ends at the next slash. "" if it is in none. */
+const char *ica_split_of(const struct ica_split_layout *layout, const char *path);
+
 /* Whether the query lists the sample. */
 bool ica_sample_is_selected(const struct ica_sample *sample, const struct ica_dataset_query *query);
 

@@ -8,7 +8,7 @@ import { reasonOf } from "../reason.js";
 import { toCsv } from "./csv.js";
 import { canSaveAs, download, saveAs, writeParts } from "./download.js";
 import { baseName, fileName, FileNames, titleAsName } from "./folder-names.js";
-import { CSV_NAME, folderNames } from "./folders.js";
+import { CSV_NAME, folderNames, GROUP_FOLDER } from "./folders.js";
 import { galleryFiles } from "./gallery.js";
 import { zipParts } from "./zip.js";
 
@@ -130,7 +130,7 @@ async function savedFiles(collection, { only, groups = [], isNumbered, signal, o
   ids.forEach((id) => onUnreadable?.(collection.images.get(id).path, new Error("The server does not list it.")));
   const folders = isNumbered ? new Map() : folderNames(collection);
   return files.map(({ name, target, url, size, mtime, image, group }) => ({
-    name: target.replace(/^[^/]*/, (own) => folders.get(group === null ? null : String(group)) ?? own), path: name, id: name, owner: image, blob: new RemoteFile(url, size),
+    name: target.replace(GROUP_FOLDER, (own) => folders.get(group === null ? null : String(group)) ?? own), path: name, id: name, owner: image, blob: new RemoteFile(url, size),
     date: new Date((image && collection.images.get(String(image)).record?.taken_at) || mtime * 1000),
   }));
 }

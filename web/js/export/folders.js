@@ -7,6 +7,9 @@ import { distinctNames, folderName, titleAsName, UNCLUSTERED } from "./folder-na
 /** The table of an archive, which no folder may be called. */
 export const CSV_NAME = "groups.csv";
 
+/** The group's folder in the path that the server gives a file. A dataset's split comes before it. */
+export const GROUP_FOLDER = /[^/]*(?=\/[^/]*$)/;
+
 /** The command line's rules, for a result that the server does not have. tests/browser/same-export.test.mjs compares the two. @param {any} collection */
 function numberedNames(collection) {
   const { clusters, unclustered, byEvent } = collection;
@@ -44,7 +47,7 @@ export function folderNames(collection, isNumbered) {
 export async function foldersOf(collection, ids, { folder, isNumbered }) {
   /** @type {import("../api/collections.js").ExportFile[]|undefined} */
   const listed = isNumbered && !folder ? await collection.exportFiles?.(collection.showsHidden) : undefined;
-  const names = listed ? new Map(listed.map(({ group, target }) => [group === null ? null : String(group), target.split("/")[0]]))
+  const names = listed ? new Map(listed.map(({ group, target }) => [group === null ? null : String(group), GROUP_FOLDER.exec(target)?.[0] ?? ""]))
     : folderNames(collection, isNumbered && !folder);
   /** @type {Map<string, string[]>} */
   const folders = new Map();
