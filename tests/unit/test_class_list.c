@@ -11,6 +11,9 @@
 
 #define MAX_BYTES 4096
 #define NAMES     "mugs\nwall clocks\ncandles\n"
+#define TREE                                                                                                                  \
+    ".\n├── Kitchen\n│\u00A0\u00A0 └── mugs\n├── Wall\n│\u00A0\u00A0 └── wall clocks\n└── " \
+    "candles\n"
 
 static const char *const lists[][2] = {
     {"mugs; wall clocks; candles", NAMES},
@@ -42,6 +45,10 @@ static const char *const lists[][2] = {
     {"gid://shop/a : mugs\ngid://shop/b-1 : Decor › wall clocks\ngid://shop/b-2: candles", NAMES},
     {"n00000011 mugs\nn00000012 wall clocks\nn00000013 candles, tapers\n", NAMES},
     {"mugs, beakers, tankards, steins, large cups\nwall clocks\ncandles\n", NAMES},
+    /* Trees */
+    {TREE, NAMES},
+    {"Kitchen\n\tmugs\nWall\n\twall clocks\ncandles\n", NAMES},
+    {"Shop\n|-- mugs/\n|-- wall clocks/\n`-- candles/\n\n3 directories\n", NAMES},
     /* What only looks like a path or a code */
     {"tv/monitor\nAC/DC\n", "tv/monitor\nAC/DC\n"},
     {"size > 10\nsize >= 5\n", "size > 10\nsize >= 5\n"},
@@ -84,6 +91,56 @@ static void test_known_lists(void **state)
             fail_msg("%s: %s", lists[i][0], err.text);
         }
         assert_string_equal(ica_buffer_text(&out), lists[i][1]);
+        ica_buffer_clear(&out);
+    }
+}
+
+static void test_trees_become_paths(void **state)
+{
+    (void)state;
+    static const char *const trees[] = {
+        "$ tree shop\nshop\n├── Home\n│   ├── Kitchen\n│   │   └── Mugs\n│   │       └── a.jpg\n"
+        "│   └── Pots, pans\n├── list.txt\n└── Toys -> /mnt/toys\n\n6 directories, 2 files\n",
+        ".\n|-- Home/\n|   |-- Kitchen/\n|   |   `-- Mugs/\n|   `-- Pots, pans/\n`-- Toys/\n",
+        "Folder PATH listing\r\nVolume serial number is 1A2B-3C4D\r\nC:.\r\n│   a.jpg\r\n│\r\n"
+        "├───Home\r\n│   ├───Kitchen\r\n│   │   └───Mugs\r\n│   └───Pots, pans\r\n└───Toys\r\n",
+        "D:\\SHOP\n+---Home\n|   +---Kitchen\n|   |   \\---Mugs\n|   \\---Pots, pans\n\\---Toys\n",
+        "C:.\nÃÄÄÄHome\n³   ÃÄÄÄKitchen\n³   ³   ÀÄÄÄMugs\n³   ÀÄÄÄPots, pans\nÀÄÄÄToys\n",
+        "```\nHome\n├─ Kitchen\n│  └─ Mugs   # and cups\n└─ Pots, pans\nToys\n```\n",
+        "# Shop\n- Home\n  * Kitchen\n    • Mugs\n  * Pots, pans\n- Toys\n",
+        "1. Home\n   1. Kitchen\n      1) Mugs\n   2. Pots, pans\n2. Toys",
+    };
+    for (size_t i = 0; i < ICA_ARRAY_LEN(trees); i++) {
+        struct ica_buffer out = {.max_bytes = MAX_BYTES};
+        assert_int_equal(ica_class_option_read(trees[i], &out, NULL), ICA_OK);
+        assert_string_equal(ica_buffer_text(&out),
+                            "Home › Kitchen › Mugs\nHome › Pots, pans\nToys\n");
+        ica_buffer_clear(&out);
+    }
+}
+
+static void test_a_name_has_the_parents_of_its_entry(void **state)
+{
+    (void)state;
+    static const char *const cases[][3] = {
+        {"Home › Kitchen › Mugs\nToys\n", "Mugs", "Home|Kitchen|Mugs"},
+        {"Home › Kitchen › Mugs\nToys\n", "Toys", ""},
+        {"./Kitchen/Mugs\n./Kitchen/Pans\n", "Pans", "Kitchen|Pans"},
+        {"Kitchen/Mugs\nClocks\n", "Kitchen/Mugs", "Kitchen|Mugs"},
+        {"Men > Shoes\nWomen > Shoes\n", "Women > Shoes", "Women|Shoes"},
+        {"7 - Food\n21 - Food > Tea/Coffee\n", "Tea/Coffee", "Food|Tea/Coffee"},
+        {"cat\ntv/monitor\ndog\n", "tv/monitor", ""},
+    };
+    for (size_t i = 0; i < ICA_ARRAY_LEN(cases); i++) {
+        struct ica_class_path path = ica_class_list_find_path(cases[i][0], cases[i][1], 32);
+        struct ica_buffer out = {.max_bytes = MAX_BYTES};
+        for (size_t k = 0; k <= path.n_parents && path.n_parents > 0; k++) {
+            struct ica_class_part part = k < path.n_parents ? path.parents[k] : path.name;
+            assert_int_equal(ica_buffer_printf(&out, NULL, "%s%.*s", k > 0 ? "|" : "",
+                                               (int)part.length, part.text),
+                             ICA_OK);
+        }
+        assert_string_equal(ica_buffer_text(&out), cases[i][2]);
         ica_buffer_clear(&out);
     }
 }
@@ -140,6 +197,8 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(test_known_lists),
+        cmocka_unit_test(test_trees_become_paths),
+        cmocka_unit_test(test_a_name_has_the_parents_of_its_entry),
         cmocka_unit_test(test_names_the_ambiguity),
         cmocka_unit_test(test_damaged_lists),
     };

@@ -12,6 +12,7 @@
 #include "base/option.h"
 #include "base/text.h"
 #include "base/text_file.h"
+#include "domain/dataset/class_tree.h"
 
 #define DIGITS       "0123456789"
 #define NUMBER_MARKS " .,:)=-"
@@ -382,7 +383,7 @@ static void trim_list(char *text)
     }
 }
 
-enum ica_status ica_class_list_read(const char *text, struct ica_buffer *out, struct ica_error *err)
+static enum ica_status read_cells(const char *text, struct ica_buffer *out, struct ica_error *err)
 {
     char *list = ica_text_copy(text);
     struct grid grid = {.text = ica_text_copy(text),
@@ -407,6 +408,24 @@ enum ica_status ica_class_list_read(const char *text, struct ica_buffer *out, st
     free(grid.text);
     free(grid.cells);
     return status;
+}
+
+enum ica_status ica_class_list_read(const char *text, struct ica_buffer *out, struct ica_error *err)
+{
+    size_t before = out->size;
+    enum ica_status status = ica_class_tree_read(text, out, err);
+    return status || out->size > before ? status : read_cells(text, out, err);
+}
+
+enum ica_status ica_class_option_read(const char *value, struct ica_buffer *out,
+                                      struct ica_error *err)
+{
+    if (!strchr(value, '\n')) {
+        return read_cells(value, out, err);
+    }
+    size_t before = out->size;
+    enum ica_status status = ica_class_tree_read(value, out, err);
+    return status || out->size > before ? status : ica_buffer_append_text(out, value, err);
 }
 
 enum ica_status ica_class_list_decode(struct ica_buffer *file, struct ica_error *err)
@@ -462,6 +481,7 @@ static const char *second_part(struct cell entry, const char *separator)
 static bool has_paths(const char *list, const char *separator)
 {
     bool is_arrow = !strchr("/\\|:", *separator);
+    bool may_compare = strcmp(separator, ICA_CLASS_TREE_SEPARATOR) != 0;
     bool has_siblings = false;
     const char *previous = "";
     size_t n = 0;
@@ -470,7 +490,7 @@ static bool has_paths(const char *list, const char *separator)
         struct cell entry = {.text = list + at, .length = length};
         entry = cut(entry, code_length(entry), 0);
         const char *part = is_comment(entry) ? NULL : second_part(entry, separator);
-        if (part && !strchr(DIGITS "=", *part)) {
+        if (part && !(may_compare && strchr(DIGITS "=", *part))) {
             has_siblings |= strncmp(previous, entry.text, (size_t)(part - entry.text)) == 0;
             previous = entry.text;
             n_paths++;
@@ -481,7 +501,8 @@ static bool has_paths(const char *list, const char *separator)
 
 struct ica_class_style ica_class_style_of(const char *list)
 {
-    static const char *const separators[] = {">>", ">", "›", "»", "→", "::", "|", "/", "\\"};
+    static const char *const separators[] = {
+        ICA_CLASS_TREE_SEPARATOR, ">>", ">", "»", "→", "::", "|", "/", "\\"};
     struct ica_class_style style = {0};
     size_t n = 0;
     size_t n_codes = 0;
@@ -513,4 +534,59 @@ size_t ica_class_name(struct ica_class_style style, const char **entry, size_t l
     *entry = name.text;
     return comma && (is_synset || name.length > max_bytes) ? (size_t)(comma - name.text)
                                                            : name.length;
+}
+
+/* ---- The folders of an entry ---- */
+
+/* "Kitchen/Mugs, Clocks" is too little to tell that "Mugs" is the name, but its slash is common
+ * enough to mean a folder. That of one "tv/monitor" among many names is not. */
+static const char *folder_separator(const char *list, struct ica_class_style style)
+{
+    size_t n = 0;
+    size_t n_paths = 0;
+    for (size_t at = 0, length; (length = ica_option_list_next(list, &at)); at += length, n++) {
+        const char *part = second_part((struct cell){.text = list + at, .length = length}, "/");
+        n_paths += part && !strchr(DIGITS, *part);
+    }
+    return style.separator || 2 * n_paths < n ? style.separator : "/";
+}
+
+static bool is_called(const char *text, size_t length, const char *name)
+{
+    return length == strlen(name) && strncasecmp(text, name, length) == 0;
+}
+
+static void add_parent(struct ica_class_path *path, const char *text, size_t length)
+{
+    while (length > 0 && text[length - 1] == ' ') {
+        length--;
+    }
+    if (!is_called(text, length, ".") && path->n_parents < ICA_MAX_CLASS_PARENTS) {
+        path->parents[path->n_parents++] = (struct ica_class_part){text, length};
+    }
+}
+
+struct ica_class_path ica_class_list_find_path(const char *list, const char *name, size_t max_bytes)
+{
+    const struct ica_class_style style = ica_class_style_of(list);
+    const char *separator = folder_separator(list, style);
+    struct ica_class_path path = {0};
+    for (size_t at = 0, length; separator && (length = ica_option_list_next(list, &at));
+         at += length) {
+        struct cell entry = {.text = list + at, .length = length};
+        const char *own = entry.text;
+        size_t size = ica_class_name(style, &own, length, max_bytes);
+        if (!is_called(own, size, name) && !is_called(entry.text, length, name)) {
+            continue;
+        }
+        entry = cut(entry, style.has_codes ? code_length(entry) : 0, 0);
+        for (const char *part; (part = second_part(entry, separator));) {
+            const char *end = memmem(entry.text, entry.length, separator, strlen(separator));
+            add_parent(&path, entry.text, (size_t)(end - entry.text));
+            entry = cut(entry, (size_t)(part - entry.text), 0);
+        }
+        path.name = (struct ica_class_part){entry.text, entry.length};
+        break;
+    }
+    return path;
 }
