@@ -46,6 +46,12 @@ def entries() -> list[Entry]:
     return names + [Entry(english, kind, prompt, False) for kind, english, _, prompt in table("modifiers.tsv", 4)]
 
 
+def plural_prompts() -> list[str]:
+    """Those of the names that descriptions never compare an image with, for the user who types one."""
+    return [name_prompt(singular, plural)
+            for _, _, singular, plural, *_, phrase in table("everyday-names.tsv", 8) if phrase == NO_PROMPT]
+
+
 def scene_prompts() -> list[str]:
     """Two per scene, as in src/adapters/describers/concepts/theme_tables.c."""
     plurals = {singular: plural for _, _, singular, plural in table("everyday-names.tsv", 4)}
@@ -76,7 +82,7 @@ def prompts_by_file() -> list[list[str]]:
     """The first file has all that a run without SigLIP needs."""
     first = {entry.prompt for entry in entries()} | {row[4] for row in table("attributes.tsv", 5) if row[3] == "colour"}
     tables = [*(list(narrow_names(file).values()) for file in NARROW_TABLES), facet_prompts()]
-    return [sorted({*first, *scene_prompts(), *aspect_prompts()} - {""}),
+    return [sorted({*first, *plural_prompts(), *scene_prompts(), *aspect_prompts()} - {""}),
             *(prompts[start:start + FILE_ROWS] for prompts in tables for start in range(0, len(prompts), FILE_ROWS))]
 
 

@@ -96,22 +96,6 @@ static void choose_narrower(struct ica_term_evidence *evidence, uint32_t entry,
     }
 }
 
-/* A name without an embedding, such as "lake or river", is the mean of its members. */
-static const float *mean_of_narrower(const struct ica_term_evidence *evidence,
-                                     struct ica_evidence_source *source)
-{
-    size_t dim = source->vocabulary->dim;
-    float *sum = ica_scratch_array(&source->memory, dim, sizeof *sum);
-    if (!sum) {
-        return source->mean;
-    }
-    for (size_t i = 0; i < evidence->n_narrower; i++) {
-        add_scaled(sum, evidence->probes[ICA_SPACE_SIGLIP][FIRST_NARROWER + i].weights, 1, dim);
-    }
-    (void)ica_unit_length(sum, dim, sum);
-    return sum;
-}
-
 static void choose_classes(struct ica_term_evidence *evidence, struct ica_evidence_source *source,
                            const bool is_narrower[])
 {
@@ -224,7 +208,7 @@ static void init_entry(struct ica_term_evidence *out, struct ica_evidence_source
     choose_classes(out, source, is_narrower);
     out->bias = known->embedding ? known->bias - mean_bias(source->vocabulary, known->kind) : 0;
     out->probes[ICA_SPACE_SIGLIP][TERM].weights =
-        known->embedding ? known->embedding : mean_of_narrower(out, source);
+        source->vocabulary->embeddings + entry * source->vocabulary->dim;
 }
 
 void ica_term_evidence_init(struct ica_term_evidence *out, struct ica_evidence_source *source,

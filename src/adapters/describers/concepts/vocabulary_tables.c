@@ -32,7 +32,8 @@ struct vocabulary_tables {
 
 struct row {
     struct ica_vocabulary_entry entry;
-    char prompt[ICA_MAX_NAME_PROMPT]; /* "" for an entry without an embedding */
+    char prompt[ICA_MAX_NAME_PROMPT];
+    bool competes; /* see ica_vocabulary_entry.embedding */
 };
 
 static enum ica_status set_english(const struct ica_table *table, const char *english,
@@ -50,11 +51,10 @@ static enum ica_status parse_name(const struct ica_table *table, void *out, stru
     const char *singular = table->fields[ICA_NAME_SINGULAR];
     const char *phrase = table->fields[ICA_NAME_PROMPT];
     const char *level = table->fields[ICA_NAME_LEVEL];
-    *row = (struct row){.entry.kind = ICA_ENTRY_NAME};
-    if (strcmp(phrase, NO_PROMPT) != 0) {
-        row->entry.describes = strcmp(level, "trait") != 0;
-        ica_prompt_write(singular, phrase, row->prompt);
-    }
+    *row = (struct row){.entry.kind = ICA_ENTRY_NAME, .competes = strcmp(phrase, NO_PROMPT) != 0};
+    row->entry.describes = row->competes && strcmp(level, "trait") != 0;
+    ica_prompt_write(singular, row->competes ? phrase : table->fields[ICA_NAME_PLURAL],
+                     row->prompt);
     return set_english(table, singular, row, err);
 }
 
@@ -71,7 +71,8 @@ static enum ica_status parse_modifier(const struct ica_table *table, void *out,
     struct row *row = out;
     for (size_t kind = ICA_ENTRY_COLOUR; kind < ICA_ARRAY_LEN(kinds); kind++) {
         if (strcmp(table->fields[0], kinds[kind]) == 0) {
-            *row = (struct row){.entry.kind = (enum ica_entry_kind)kind};
+            *row = (struct row){.entry.kind = (enum ica_entry_kind)kind,
+                                .competes = *table->fields[3]};
             (void)snprintf(row->prompt, sizeof row->prompt, "%s", table->fields[3]);
             return set_english(table, table->fields[1], row, err);
         }
@@ -135,7 +136,7 @@ static enum ica_status embed_rows(struct vocabulary_tables *tables, const struct
         prompts[i] = rows[i].prompt;
         vocabulary->entries[i] = rows[i].entry;
         vocabulary->entries[i].embedding =
-            *prompts[i] ? vocabulary->embeddings + i * vocabulary->dim : NULL;
+            rows[i].competes ? vocabulary->embeddings + i * vocabulary->dim : NULL;
     }
     enum ica_status status = ica_prompts_look_up(vocabulary, tables->embeddings, prompts, n,
                                                  vocabulary->embeddings, err);

@@ -26,8 +26,8 @@ enum ica_entry_kind {
 struct ica_vocabulary_entry {
     char english[ICA_MAX_CONCEPT_NAME]; /* for a name, the singular */
     enum ica_entry_kind kind;
-    /* Unit length; points into the vocabulary's `embeddings`. NULL for a name that only stands for
-     * its members, such as "lake or river". */
+    /* Unit length; points into the vocabulary's `embeddings`. NULL for a name such as "lake or
+     * river", which competes with no other: its row is only for the user who asks for it. */
     const float *embedding;
     /* How well the entry matches photos in general. Subtract it from a cosine before comparing
      * entries, or generic phrases win everywhere. A modifier's bias is the 90th percentile of its
@@ -43,7 +43,7 @@ struct ica_vocabulary {
     size_t n;
     size_t n_names;                       /* names come first, in the order of their table */
     struct ica_vocabulary_entry *entries; /* owned */
-    float *embeddings;                    /* owned; n x dim */
+    float *embeddings;                    /* owned; a row of `dim` for every entry */
     /* `dim` rows. The result's product with a text embedding estimates SigLIP's cosine; do not
      * normalise it. */
     struct ica_weight_rows projection;
