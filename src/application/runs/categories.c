@@ -77,24 +77,20 @@ static enum ica_status embed_text(const struct reader *reader, const char *text,
     return status;
 }
 
-static enum ica_status encode(const struct reader *reader, struct ica_categories *categories,
-                              size_t index, const struct ica_parsed_query *terms,
-                              struct ica_error *err)
+/* Add a prompt for `text` as it is, or else for the English of `terms`. */
+static enum ica_status add_reading(const struct reader *reader, struct ica_categories *categories,
+                                   size_t index, const char *text,
+                                   const struct ica_parsed_query *terms, struct ica_error *err)
 {
     const struct ica_vocabulary *vocabulary = reader->tree->vocabulary;
     float *embedding = ica_scratch_array(&categories->memory, vocabulary->dim, sizeof *embedding);
-    if (!ica_monitor_step(reader->monitor, ICA_STAGE_CLUSTERING, index, categories->n)) {
-        return ica_error_set(err, ICA_ECANCELLED, "The operation was cancelled.");
-    }
     struct ica_buffer prompt = {.max_bytes = ICA_MAX_TOKEN_TEXT};
     /* With the article, SigLIP knows most names better, even plurals and those of people. */
     enum ica_status status = embedding ? ica_buffer_append_text(&prompt, "a photo of a ", err)
                                        : ica_error_nomem(err, "the categories");
     if (!status) {
-        status = !ica_query_terms(terms, false) ||
-                         (terms->language == ICA_LANGUAGE_EN && !ica_query_terms(terms, true))
-                     ? ica_buffer_append_text(&prompt, categories->items[index].name, err)
-                     : ica_query_write_english(terms, vocabulary, &prompt, err);
+        status = text ? ica_buffer_append_text(&prompt, text, err)
+                      : ica_query_write_english(terms, vocabulary, &prompt, err);
     }
     if (!status && reader->subject) {
         status = ica_buffer_printf(&prompt, err, " %s", reader->subject);
@@ -104,41 +100,102 @@ static enum ica_status encode(const struct reader *reader, struct ica_categories
     }
     status = status ? status : embed_text(reader, ica_buffer_text(&prompt), embedding, err);
     if (!status) {
-        ica_category_set_phrase(categories, index, embedding);
+        ica_category_add_phrase(categories, index, embedding);
     }
     ica_buffer_clear(&prompt);
     return status;
 }
 
-/* The vocabulary does better than the text encoder on a noun that it knows, and on "cats or dogs".
- */
+/* The encoder knows only English, and overlooks "without". An English user's foreign word is read
+ * in both ways, because "Corona" need not be a crown. */
+static enum ica_status add_readings(const struct reader *reader, struct ica_categories *categories,
+                                    size_t index, const char *text, struct ica_error *err)
+{
+    struct ica_parsed_query terms;
+    ica_query_parse(&terms, &reader->tables->terms, text, reader->options->language);
+    bool has_exclusion = ica_query_terms(&terms, true) != 0;
+    bool has_wanted = ica_query_terms(&terms, false) != 0; /* the sign "no entry" has none */
+    bool is_rewritten = has_wanted && (has_exclusion || terms.language != ICA_LANGUAGE_EN);
+    bool may_be_english = terms.n_terms == 1 && reader->options->language == ICA_LANGUAGE_EN;
+    enum ica_status status = !is_rewritten || may_be_english
+                                 ? add_reading(reader, categories, index, text, NULL, err)
+                                 : ICA_OK;
+    return status || !is_rewritten ? status
+                                   : add_reading(reader, categories, index, NULL, &terms, err);
+}
+
+static bool is_known(const struct ica_query_term *term)
+{
+    return term->entry != ICA_NO_TERM && !term->is_corrected;
+}
+
+/* "Dogs" and "cats or dogs", but neither "black or white" nor "cats or guide dogs". */
+static bool is_list_of_nouns(const struct ica_parsed_query *terms)
+{
+    bool is_list = terms->n_terms > 0;
+    for (size_t i = 0; i < terms->n_terms; i++) {
+        const struct ica_query_term *term = &terms->terms[i];
+        is_list &= !term->is_modifier && !term->is_excluded && (i == 0 || term->is_alternative);
+    }
+    return is_list;
+}
+
+/* The encoder does not understand "or", so each alternative is a prompt. */
+static enum ica_status encode(const struct reader *reader, struct ica_categories *categories,
+                              size_t index, const struct ica_parsed_query *terms,
+                              struct ica_error *err)
+{
+    if (!ica_monitor_step(reader->monitor, ICA_STAGE_CLUSTERING, index, categories->n)) {
+        return ica_error_set(err, ICA_ECANCELLED, "The operation was cancelled.");
+    }
+    if (terms->n_terms == 1 || !is_list_of_nouns(terms)) {
+        return add_readings(reader, categories, index, categories->items[index].name, err);
+    }
+    enum ica_status status = ICA_OK;
+    for (size_t i = 0; i < terms->n_terms && !status; i++) {
+        char noun[ICA_MAX_THEME];
+        (void)snprintf(noun, sizeof noun, "%.*s", (int)terms->terms[i].typed_size,
+                       terms->terms[i].typed);
+        status = add_readings(reader, categories, index, noun, err);
+    }
+    return status;
+}
+
+/* Without the encoder, the vocabulary must know every word. */
+static enum ica_status check_words(const struct reader *reader, const char *name,
+                                   const struct ica_parsed_query *terms, struct ica_error *err)
+{
+    if (!ica_query_terms(terms, false)) {
+        return ica_error_set(err, ICA_EINVALID,
+                             "The name \"%s\" does not say what its images show.", name);
+    }
+    for (size_t i = 0; i < terms->n_terms; i++) {
+        if (!is_known(&terms->terms[i])) {
+            return reject_word(reader, &terms->terms[i], terms->language, err);
+        }
+    }
+    return ICA_OK;
+}
+
+/* The user's own words sort better than the vocabulary's prompts for them. So with an encoder, the
+ * vocabulary only adds which kinds a noun has. */
 static enum ica_status resolve_name(const struct reader *reader, struct ica_categories *categories,
                                     size_t index, const struct ica_parsed_query *terms,
                                     const bool is_taken[], struct ica_error *err)
 {
-    if (!ica_query_terms(terms, false) && reader->encoder) { /* such as the sign "no entry" */
-        return reader->only_checks ? ICA_OK : encode(reader, categories, index, terms, err);
+    enum ica_status status =
+        reader->encoder ? ICA_OK : check_words(reader, categories->items[index].name, terms, err);
+    if (status || reader->only_checks) {
+        return status;
     }
-    if (!ica_query_terms(terms, false)) {
-        return ica_error_set(err, ICA_EINVALID,
-                             "The name \"%s\" does not say what its images show.",
-                             categories->items[index].name);
-    }
-    for (size_t i = 0; i < terms->n_terms; i++) {
-        const struct ica_query_term *term = &terms->terms[i];
-        bool is_known = term->entry != ICA_NO_TERM && !term->is_corrected;
-        if (reader->encoder && (reader->subject || !is_known || term->is_modifier ||
-                                (i > 0 && !term->is_alternative))) {
-            return reader->only_checks ? ICA_OK : encode(reader, categories, index, terms, err);
-        }
-        if (!is_known) {
-            return reject_word(reader, term, terms->language, err);
-        }
-    }
-    if (!reader->only_checks) {
+    if (!reader->encoder) {
         ica_category_set_terms(categories, index, terms, is_taken);
+        return ICA_OK;
     }
-    return ICA_OK;
+    if (is_list_of_nouns(terms) && !reader->subject) {
+        ica_category_set_kinds(categories, index, terms, is_taken);
+    }
+    return encode(reader, categories, index, terms, err);
 }
 
 static enum ica_status resolve_names(const struct reader *reader, struct ica_categories *categories,
@@ -213,15 +270,12 @@ static enum ica_status add_entry(struct ica_categories *categories, const char *
     return size > 0 ? add_name(categories, name, size, err) : ICA_OK;
 }
 
-/* Lines are not split again: they come from an array, or from a file that has been read already. */
 static enum ica_status read_names(const struct reader *reader, struct ica_categories *categories,
                                   struct ica_error *err)
 {
-    const char *list = reader->options->into;
-    struct ica_buffer lines = {.max_bytes = 2 * (size_t)ICA_MAX_OPTION_LIST};
-    enum ica_status status = strchr(list, '\n') ? ica_buffer_append_text(&lines, list, err)
-                                                : ica_class_list_read(list, &lines, err);
-    list = ica_buffer_text(&lines);
+    struct ica_buffer lines = {.max_bytes = ICA_MAX_CLASS_LINES};
+    enum ica_status status = ica_class_option_read(reader->options->into, &lines, err);
+    const char *list = ica_buffer_text(&lines);
     const struct ica_class_style style = ica_class_style_of(list);
     for (size_t at = 0, n; !status && (n = ica_option_list_next(list, &at)); at += n) {
         status = add_entry(categories, list, style, list + at, n, err);

@@ -3,6 +3,7 @@
  * names that the user typed. Each has prompts, which are SigLIP text embeddings. */
 #include "domain/themes/categories.h"
 
+#include <assert.h>
 #include <math.h>
 #include <stdio.h>
 #include <string.h>
@@ -10,7 +11,8 @@
 #include "domain/themes/contents.h"
 
 /* A phrase has no learnt bias. This one gave phrases the logits of the vocabulary's names. */
-#define PHRASE_BIAS 0.03
+#define PHRASE_BIAS  0.03
+#define TYPICAL_BIAS 0.014 /* the median of the names' learnt biases */
 
 static enum ica_colour_term colour_from_name(const char *english)
 {
@@ -75,10 +77,12 @@ void ica_categories_init(struct ica_categories *self, const struct ica_name_tree
                    ica_other_theme(language));
 }
 
-void ica_category_set_phrase(struct ica_categories *self, size_t index, const float *embedding)
+void ica_category_add_phrase(struct ica_categories *self, size_t index, const float *embedding)
 {
-    struct ica_category *category = reserve(self, index, 1);
-    if (category) {
+    struct ica_category *category = &self->items[index];
+    if (category->is_typed || reserve(self, index, ICA_MAX_CATEGORY_PHRASES)) {
+        assert(category->n_prompts < ICA_MAX_CATEGORY_PHRASES);
+        category->is_typed = true;
         add_prompt(category, embedding, -ICA_LOGIT_PER_COSINE * PHRASE_BIAS);
     }
 }
@@ -131,19 +135,47 @@ static const struct ica_name *find_noun(const struct ica_name_tree *tree,
     const struct ica_name *noun = NULL;
     for (size_t i = 0; i < terms->n_terms; i++) {
         const struct ica_query_term *term = &terms->terms[i];
-        if (!term->is_modifier && belongs_to(tree, name, (uint16_t)term->entry, is_taken)) {
+        bool is_noun = term->entry < tree->vocabulary->n_names && !term->is_corrected;
+        if (is_noun && belongs_to(tree, name, (uint16_t)term->entry, is_taken)) {
             noun = term->is_excluded ? NULL : &tree->names[term->entry];
         }
     }
     return noun;
 }
 
-void ica_category_set_terms(struct ica_categories *self, size_t index,
+void ica_category_set_kinds(struct ica_categories *self, size_t index,
                             const struct ica_parsed_query *terms, const bool is_taken[])
 {
     const struct ica_name_tree *tree = self->tree;
     bool *covers = ica_scratch_array(&self->memory, tree->n_names, sizeof *covers);
-    struct ica_category *category = reserve(self, index, tree->n_names);
+    for (size_t i = 0; i < tree->n_names && covers; i++) {
+        covers[i] = find_noun(tree, terms, &tree->names[i], is_taken) != NULL;
+        if (covers[i]) {
+            self->items[index].covers = covers;
+        }
+    }
+}
+
+/* Descriptions never compare an image with "laptop" itself, so it is none of its own kinds. */
+static void add_unlisted_nouns(struct ica_categories *self, struct ica_category *category,
+                               const struct ica_parsed_query *terms, const struct blend *modifiers)
+{
+    const struct ica_vocabulary *vocabulary = self->tree->vocabulary;
+    for (size_t i = 0; i < terms->n_terms; i++) {
+        const struct ica_query_term *term = &terms->terms[i];
+        if (!term->is_modifier && !term->is_excluded && !self->tree->names[term->entry].embedding) {
+            struct blend blend = *modifiers;
+            blend_in(&blend, vocabulary->embeddings + term->entry * vocabulary->dim, TYPICAL_BIAS);
+            add_blend(self, category, &blend);
+        }
+    }
+}
+
+void ica_category_set_terms(struct ica_categories *self, size_t index,
+                            const struct ica_parsed_query *terms, const bool is_taken[])
+{
+    const struct ica_name_tree *tree = self->tree;
+    struct ica_category *category = reserve(self, index, tree->n_names + terms->n_terms);
     struct blend modifiers = {0};
     if (!category) {
         return;
@@ -165,11 +197,12 @@ void ica_category_set_terms(struct ica_categories *self, size_t index,
             blend_in(&blend, noun->embedding, noun->bias);
             blend_in(&blend, name->embedding, name->bias);
             add_blend(self, category, &blend);
-            covers[i] = true;
         }
     }
-    category->covers = modifiers.n == 0 ? covers : NULL;
-    if (category->n_prompts == 0 && modifiers.n > 0) {
+    add_unlisted_nouns(self, category, terms, &modifiers);
+    if (modifiers.n == 0) {
+        ica_category_set_kinds(self, index, terms, is_taken);
+    } else if (category->n_prompts == 0) {
         add_blend(self, category, &modifiers);
     }
 }

@@ -22,7 +22,8 @@ struct ica_category {
     double *offsets;             /* per prompt, added to its logit */
     double floor;                /* lower bound of every image's logit */
     enum ica_colour_term colour; /* pixel colour that is evidence for it; else ICA_COLOUR_COUNT */
-    bool *covers; /* per name of the tree, whether it implies the category; may be NULL */
+    bool *covers;  /* per name of the tree, whether it implies the category; may be NULL */
+    bool is_typed; /* the prompts are the user's own words, which `covers` may only support */
 };
 
 /* When out of memory, the functions below set `memory.failed`. The owner clears `memory`. */
@@ -38,13 +39,19 @@ struct ica_categories {
 void ica_categories_init(struct ica_categories *self, const struct ica_name_tree *tree,
                          enum ica_aspect aspect, enum ica_language language);
 
-/* Describe a category by the unit embedding of its name, which is borrowed. */
-void ica_category_set_phrase(struct ica_categories *self, size_t index, const float *embedding);
+#define ICA_MAX_CATEGORY_PHRASES (2 * ICA_MAX_QUERY_WORDS)
+
+/* Describe a category by one more unit embedding of its name, which is borrowed. */
+void ica_category_add_phrase(struct ica_categories *self, size_t index, const float *embedding);
 
 /* Describe a category by the terms of its name, all of which are in the vocabulary. Its nouns are
  * alternatives, and stand for their narrower names too, except those of another category: "pets"
  * leaves the poodles to "dogs". `is_taken` flags the names of the tree that are a category. */
 void ica_category_set_terms(struct ica_categories *self, size_t index,
+                            const struct ica_parsed_query *terms, const bool is_taken[]);
+
+/* Only set `covers`, by the nouns that the vocabulary has among the terms. */
+void ica_category_set_kinds(struct ica_categories *self, size_t index,
                             const struct ica_parsed_query *terms, const bool is_taken[]);
 
 /* If the user's names are all plain colours, describe them as the aspect `colour` does, add the

@@ -6,7 +6,8 @@
  *
  * The user's own names have no prompt for "Other photos". So an image goes there if it falls too
  * far short of its category's best images, and the more readily the more it resembles those that
- * did.
+ * did. But it stays if it looks like the members of two categories: then the names divide one kind
+ * of image, such as solar cells by their defects, and a low logit only shows that SigLIP is unsure.
  *
  * The constants were chosen on the development sets that docs/group-by.md lists. */
 #include "domain/themes/classification.h"
@@ -37,6 +38,10 @@
 #define OTHER_PRIOR 2.0
 #define FEW_OTHERS  0.05
 #define MANY_OTHERS 0.5
+/* Likeness counts only once the bars have removed the images that were placed by chance, which
+ * would bring their look-alikes along. */
+#define LIKENESS_ROUND 3
+#define ALIKE_COSINE   0.85
 /* The weight of a colour's pixels. Estimated embeddings hardly know colours. */
 #define PIXEL_WEIGHT          1.0
 #define ESTIMATE_PIXEL_WEIGHT 12.0
@@ -60,6 +65,9 @@ static const struct rule {
 struct tally {
     double bar;    /* the logit below which an image does not fit */
     double square; /* the squared length of the sum of its members' vectors */
+    size_t n_members;
+    double look_square; /* the squared length of its `looks` */
+    double centre_look; /* their product with the centre */
 };
 
 struct job {
@@ -67,15 +75,18 @@ struct job {
     struct rule rule;
     bool has_own_names;
     size_t n, n_categories, dim;
-    size_t *order;     /* rows sorted by content; all sums use this order */
-    float **vectors;   /* per row its embedding; later centred and of length 1 */
+    size_t *order;   /* rows sorted by content; all sums use this order */
+    float **vectors; /* per row its embedding; later centred and of length 1 */
+    double *centre;
+    float *distances;  /* per row, from its embedding to the centre */
     double *mean_name; /* the mean embedding of the vocabulary's names */
     float *logits;     /* n x n_categories */
     int32_t *labels;
     float *confidences;
     struct tally *tallies;
-    float **sums; /* per category, the sum of its members' vectors */
-    bool has_members;
+    float **sums;  /* per category, the sum of its members' vectors */
+    float **looks; /* per category, the sum of its members' embeddings before they were centred */
+    int round;
     double bar_shift;
 };
 
@@ -176,17 +187,17 @@ static double find_bar(const struct job *job, size_t category)
 
 /* ---- Comparing images with each other -------------------------------------------------------- */
 
-/* `centre` is working memory, all zero. */
-static void centre_vectors(const struct job *job, double centre[])
+static void centre_vectors(const struct job *job)
 {
     for (size_t i = 0; i < job->n; i++) {
-        ica_add_scaled(centre, job->vectors[job->order[i]], 1 / (double)(job->n + CENTRE_PRIOR),
-                       job->dim);
+        ica_add_scaled(job->centre, job->vectors[job->order[i]],
+                       1 / (double)(job->n + CENTRE_PRIOR), job->dim);
     }
     for (size_t row = 0; row < job->n; row++) {
         for (size_t k = 0; k < job->dim; k++) {
-            job->vectors[row][k] -= (float)centre[k];
+            job->vectors[row][k] -= (float)job->centre[k];
         }
+        job->distances[row] = (float)sqrt(ica_dot(job->vectors[row], job->vectors[row], job->dim));
         (void)ica_unit_length(job->vectors[row], job->dim, job->vectors[row]);
     }
 }
@@ -203,7 +214,7 @@ static void shift_bars(struct job *job, double n_others)
 static void tally_members(struct job *job, double sum[])
 {
     for (size_t c = 0; c < job->n_categories; c++) {
-        double n_members = 0;
+        size_t n_members = 0;
         memset(sum, 0, job->dim * sizeof *sum);
         for (size_t i = 0; i < job->n; i++) {
             if (job->labels[job->order[i]] == (int32_t)c) {
@@ -215,11 +226,31 @@ static void tally_members(struct job *job, double sum[])
             job->sums[c][k] = (float)sum[k];
         }
         job->tallies[c].square = ica_dot(job->sums[c], job->sums[c], job->dim);
+        job->tallies[c].n_members = n_members;
         if (c == ICA_OTHER_CATEGORY) {
-            shift_bars(job, n_members);
+            shift_bars(job, (double)n_members);
         }
     }
-    job->has_members = true;
+}
+
+/* An embedding is the centre plus the row's vector times its distance. `sum` is working memory. */
+static void tally_looks(const struct job *job, double sum[])
+{
+    for (size_t c = 1; c < job->n_categories; c++) {
+        struct tally *tally = &job->tallies[c];
+        memset(sum, 0, job->dim * sizeof *sum);
+        for (size_t i = 0; i < job->n; i++) {
+            size_t row = job->order[i];
+            if (job->labels[row] == (int32_t)c) {
+                ica_add_scaled(sum, job->vectors[row], job->distances[row], job->dim);
+            }
+        }
+        for (size_t k = 0; k < job->dim; k++) {
+            job->looks[c][k] = (float)(sum[k] + (double)tally->n_members * job->centre[k]);
+        }
+        tally->look_square = ica_dot(job->looks[c], job->looks[c], job->dim);
+        tally->centre_look = ica_dot_mixed(job->centre, job->looks[c], job->dim);
+    }
 }
 
 static size_t highest(const double values[], size_t n)
@@ -235,13 +266,15 @@ static size_t highest(const double values[], size_t n)
  * "People" matches most of its images weakly, while "dresses" matches a shirt well. */
 static double support(const struct job *job, size_t row, size_t category)
 {
-    const bool *covers = job->input->categories->items[category].covers;
+    const struct ica_category *item = &job->input->categories->items[category];
+    const bool *covers = item->covers;
     double sum = 0;
     for (size_t i = 0; covers && i < job->input->scores[row].n; i++) {
         const struct ica_name_scores *scores = &job->input->scores[row];
         sum += covers[scores->names[i]] ? (double)scores->shares[i] : 0;
     }
-    return covers ? SUPPORT_WEIGHT * (sqrt(sum) - sqrt(NEUTRAL_SUPPORT)) : 0;
+    double amount = covers ? SUPPORT_WEIGHT * (sqrt(sum) - sqrt(NEUTRAL_SUPPORT)) : 0;
+    return item->is_typed ? fmax(amount, 0) : amount;
 }
 
 /* An image's cosine to a category's other members, from its product with their sum. The 1 stands
@@ -255,14 +288,35 @@ static double cosine_to_members(const struct job *job, size_t row, size_t catego
            sqrt(job->tallies[category].square + own * (1 - 2 * product) + 1);
 }
 
+static bool uses_likeness(const struct job *job)
+{
+    return job->has_own_names && job->round >= LIKENESS_ROUND;
+}
+
+/* From the products of a row's vector with the categories' looks. Estimates are too close to each
+ * other to tell. */
+static bool is_like_two_categories(const struct job *job, size_t row, const double products[])
+{
+    size_t n_alike = 0;
+    for (size_t c = 1; c < job->n_categories && job->input->images.siglip[row]; c++) {
+        const struct tally *tally = &job->tallies[c];
+        size_t own = job->labels[row] == (int32_t)c;
+        double product = tally->centre_look + (double)job->distances[row] * products[c];
+        double square = tally->look_square + (double)own * (1 - 2 * product);
+        n_alike += tally->n_members > own && product - (double)own > ALIKE_COSINE * sqrt(square);
+    }
+    return n_alike >= 2;
+}
+
 /* Replace a row's products with the categories' sums by its scores for them. */
 static void weigh(const struct job *job, size_t row, double values[])
 {
-    double to_others = job->has_members ? cosine_to_members(job, row, ICA_OTHER_CATEGORY,
-                                                            values[ICA_OTHER_CATEGORY])
-                                        : 0;
+    bool has_members = job->round > 0;
+    double to_others =
+        has_members ? cosine_to_members(job, row, ICA_OTHER_CATEGORY, values[ICA_OTHER_CATEGORY])
+                    : 0;
     for (size_t c = 0; c < job->n_categories; c++) {
-        double cosine = job->has_members && c != ICA_OTHER_CATEGORY
+        double cosine = has_members && c != ICA_OTHER_CATEGORY
                             ? cosine_to_members(job, row, c, values[c])
                             : TYPICAL_COSINE;
         values[c] = (double)job->logits[row * job->n_categories + c] +
@@ -314,16 +368,24 @@ static void assign_block(void *context, size_t first, size_t n, struct ica_scrat
     const struct job *job = context;
     double *products =
         multiply(job, first, n, (const float *const *)job->sums, job->n_categories, scratch);
+    const double *likenesses =
+        uses_likeness(job)
+            ? multiply(job, first, n, (const float *const *)job->looks, job->n_categories, scratch)
+            : NULL;
     for (size_t i = 0; i < n && !scratch->failed; i++) {
         double *values = products + i * job->n_categories;
         weigh(job, first + i, values);
+        if (likenesses &&
+            is_like_two_categories(job, first + i, likenesses + i * job->n_categories)) {
+            values[ICA_OTHER_CATEGORY] = -HUGE_VAL;
+        }
         assign(job, first + i, values);
     }
 }
 
 /* ---- The classification ---- */
 
-/* `sum` is working memory, all zero. */
+/* `sum` is working memory. */
 static enum ica_status refine(struct job *job, struct ica_work work, double sum[],
                               struct ica_error *err)
 {
@@ -339,14 +401,18 @@ static enum ica_status refine(struct job *job, struct ica_work work, double sum[
     if (job->rule.applies_to == NO_PEOPLE && is_catalogue(job)) {
         job->rule.applies_to = ANY_PHOTOS;
     }
-    centre_vectors(job, sum);
+    centre_vectors(job);
     shift_bars(job, 0);
-    for (int round = 0;; round++) {
+    for (;;) {
         enum ica_status status = ica_block_loop_run(&loop, work, err);
-        if (status || round == ROUNDS || job->rule.pull == 0) {
+        if (status || job->round == ROUNDS || job->rule.pull == 0) {
             return status;
         }
+        job->round++;
         tally_members(job, sum);
+        if (uses_likeness(job)) {
+            tally_looks(job, sum);
+        }
     }
 }
 
@@ -380,6 +446,9 @@ enum ica_status ica_classify(const struct ica_classification *input, struct ica_
     job.logits = ica_scratch_array(&scratch, job.n, job.n_categories * sizeof *job.logits);
     job.tallies = ica_scratch_array(&scratch, job.n_categories, sizeof *job.tallies);
     job.sums = ica_scratch_matrix(&scratch, job.n_categories, job.dim);
+    job.looks = ica_scratch_matrix(&scratch, job.n_categories, job.dim);
+    job.centre = ica_scratch_array(&scratch, job.dim, sizeof *job.centre);
+    job.distances = ica_scratch_array(&scratch, job.n, sizeof *job.distances);
     job.mean_name = ica_scratch_array(&scratch, job.dim, sizeof *job.mean_name);
     double *sum = ica_scratch_array(&scratch, job.dim, sizeof *sum);
     enum ica_status status = scratch.failed ? ica_error_nomem(err, "the categories")
