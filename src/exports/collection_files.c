@@ -9,6 +9,7 @@
 #include "base/file_io.h"
 #include "base/memory.h"
 #include "base/text.h"
+#include "domain/collection/settings_text.h"
 #include "ports/image_folder.h"
 
 static enum ica_status find_sources(struct ica_collection_files *out, struct ica_blob_store *blobs,
@@ -114,6 +115,8 @@ enum ica_status ica_collection_files_find(struct ica_collection_files *out,
     enum ica_status status =
         ica_collection_result_outline(&out->outline, collections, snapshot, result_options, err);
     status = status ? status : find_sources(out, config->blobs, folder, err);
+    ica_settings_text_get(snapshot->groupings->items[result_options->grouping].settings, "into",
+                          out->into, sizeof out->into);
     out->sources =
         (struct ica_export_sources){.result = &out->outline.result,
                                     .files = (const char *const *)out->paths,
@@ -121,6 +124,7 @@ enum ica_status ica_collection_files_find(struct ica_collection_files *out,
                                     .stored = out->outline.images,
                                     .found = &out->found,
                                     .takeout = config->takeout,
+                                    .into = out->into,
                                     .withheld = {.folder = folder, .excluded = config->excluded}};
     out->sources.splits = ica_split_layout_find(snapshot->images->items, snapshot->images->n);
     if (!status && *folder && ica_clustering_has_events(&out->outline.result.clustering)) {

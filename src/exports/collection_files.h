@@ -14,6 +14,7 @@ struct ica_collection_files {
     char **paths;               /* uploads have their safe names here */
     struct ica_upload *uploads; /* NULL for a folder */
     struct ica_found_list found;
+    char into[ICA_MAX_OPTION_LIST];
 };
 
 /* Fill the all-zero `out`, which is to be cleared whatever is returned. No embedding is read. Fails

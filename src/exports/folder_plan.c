@@ -12,6 +12,8 @@
 #include "base/file_io.h"
 #include "base/memory.h"
 #include "base/text.h"
+#include "domain/dataset/class_list.h"
+#include "domain/description/division.h"
 #include "domain/events/calendar.h"
 #include "domain/events/title.h"
 #include "domain/file_names/file_names.h"
@@ -200,6 +202,55 @@ static void plain_folder_name(const char *text, char name[ICA_NAME_SIZE])
     (void)snprintf(name, ICA_NAME_SIZE, "%s%.*s", is_special ? "_" : "", ICA_MAX_FOLDER_TEXT, safe);
 }
 
+/* Parents that would make the path too long are left out. */
+static void join_parents(const struct ica_class_path *path, char out[ICA_NAME_SIZE])
+{
+    for (size_t i = 0, used = 0; i < path->n_parents; i++) {
+        char text[ICA_NAME_SIZE];
+        char name[ICA_NAME_SIZE];
+        (void)snprintf(text, sizeof text, "%.*s", (int)path->parents[i].length,
+                       path->parents[i].text);
+        plain_folder_name(text, name);
+        if (used + strlen("/") + strlen(name) >= ICA_NAME_SIZE) {
+            return;
+        }
+        used += (size_t)snprintf(out + used, ICA_NAME_SIZE - used, "%s%s", i > 0 ? "/" : "", name);
+    }
+}
+
+/* With an aspect, `text` goes on after the category's name: "Mugs, red". */
+static void place_by_list(struct ica_folder_place *out, const char *list, const char *text)
+{
+    for (size_t length = strlen(text); length > 0; length--) {
+        if (text[length] && !ica_text_starts_with(text + length, ICA_LEVEL_SEPARATOR)) {
+            continue;
+        }
+        char name[ICA_MAX_DESCRIPTION];
+        (void)snprintf(name, sizeof name, "%.*s", (int)length, text);
+        const struct ica_class_path path = ica_class_list_find_path(list, name, ICA_MAX_THEME - 1);
+        if (path.n_parents > 0) {
+            join_parents(&path, out->parent);
+            (void)snprintf(out->title, sizeof out->title, "%.*s%s", (int)path.name.length,
+                           path.name.text, text + length);
+            return;
+        }
+    }
+}
+
+enum ica_status ica_folder_place_find(struct ica_folder_place *out, const char *into,
+                                      const char *text, struct ica_error *err)
+{
+    struct ica_buffer lines = {.max_bytes = ICA_MAX_CLASS_LINES};
+    enum ica_status status = into && *into ? ica_class_option_read(into, &lines, err) : ICA_OK;
+    *out->parent = '\0';
+    (void)snprintf(out->title, sizeof out->title, "%s", text);
+    if (!status) {
+        place_by_list(out, ica_buffer_text(&lines), text);
+    }
+    ica_buffer_clear(&lines);
+    return status;
+}
+
 /* The videos that belong to no image, whether that is copied or withheld. */
 static enum ica_status list_videos(struct ica_folder_plan *plan, const char *const images[],
                                    struct ica_error *err)
@@ -307,16 +358,15 @@ static void add_gathered(struct ica_folder_plan *plan, int32_t group)
     }
 }
 
-/* Ungrouped images come last and share a folder. `names` is NULL for numbered folders. */
-static void add_cluster(struct ica_folder_plan *plan, size_t c, const char *theme,
-                        const struct folder_name names[])
+/* Ungrouped images come last and share a folder. `name` is NULL for a numbered folder. */
+static void add_cluster(struct ica_folder_plan *plan, size_t c, const char *theme, const char *name)
 {
     const struct ica_export_sources *sources = &plan->sources;
     const struct ica_cluster *clusters = sources->result->clustering.clusters;
     if (c == 0 || !clusters[c - 1].unclustered) {
         char numbered[ICA_FOLDER_NAME_SIZE];
         ica_folder_name(sources->result, c, numbered);
-        add_folder(plan, theme, names ? names[c].name : numbered);
+        add_folder(plan, theme, name ? name : numbered);
     }
     for (size_t m = 0; m < clusters[c].n_members; m++) {
         size_t row = clusters[c].members[m];
@@ -381,6 +431,18 @@ static bool make_room(struct ica_folder_plan *plan)
     return !plan->memory.failed;
 }
 
+static enum ica_status add_numbered(struct ica_folder_plan *plan, size_t c, struct ica_error *err)
+{
+    const struct ica_result *result = plan->sources.result;
+    struct ica_folder_place place;
+    char name[ICA_FOLDER_NAME_SIZE];
+    enum ica_status status =
+        ica_folder_place_find(&place, plan->sources.into, result->descriptions[c].text, err);
+    numbered_name(place.title, ica_result_group_number(result, c), number_width(result), name);
+    add_cluster(plan, c, place.parent, name);
+    return status;
+}
+
 static enum ica_status add_all(struct ica_folder_plan *plan, const struct folder_name names[],
                                struct ica_error *err)
 {
@@ -390,8 +452,14 @@ static enum ica_status add_all(struct ica_folder_plan *plan, const struct folder
     }
     enum ica_status status = plan->sources.by_theme ? add_themes(plan, err) : ICA_OK;
     for (size_t c = 0; c < clustering->n_clusters && !status; c++) {
-        if (!plan->has_themes || clustering->clusters[c].unclustered) {
-            add_cluster(plan, c, "", names);
+        bool is_grouped = !clustering->clusters[c].unclustered;
+        if (is_grouped && plan->has_themes) {
+            continue;
+        }
+        if (is_grouped && !names) {
+            status = add_numbered(plan, c, err);
+        } else {
+            add_cluster(plan, c, "", names ? names[c].name : NULL);
         }
     }
     /* A video that fits no event may be a hidden one's. */
@@ -448,8 +516,6 @@ static enum ica_status add_to_sorted(struct ica_folder_plan *plan, struct ica_er
 {
     const struct ica_result *result = plan->sources.result;
     const struct ica_additions *additions = plan->sources.additions;
-    struct folder_name *names =
-        ica_scratch_array(&plan->memory, result->clustering.n_clusters, sizeof *names);
     if (!make_room(plan)) {
         return ica_error_nomem(err, "the list of files");
     }
@@ -460,18 +526,26 @@ static enum ica_status add_to_sorted(struct ica_folder_plan *plan, struct ica_er
         const char *folder = cluster->unclustered
                                  ? ICA_UNCLUSTERED_FOLDER
                                  : additions->folders[result->images[cluster->members[0]].source];
-        char theme[ICA_NAME_SIZE] = "";
         if (folder) {
-            (void)snprintf(names[c].name, ICA_NAME_SIZE, "%s", folder);
-        } else if (number == SIZE_MAX) {
-            plain_folder_name(description->text, names[c].name);
+            add_cluster(plan, c, "", folder);
+            continue;
+        }
+        struct ica_folder_place place;
+        char name[ICA_NAME_SIZE];
+        enum ica_status status =
+            ica_folder_place_find(&place, plan->sources.into, description->text, err);
+        if (status) {
+            return status;
+        }
+        if (number == SIZE_MAX) {
+            plain_folder_name(place.title, name);
         } else {
-            numbered_name(description->text, number++, ICA_MIN_FOLDER_DIGITS, names[c].name);
+            numbered_name(place.title, number++, ICA_MIN_FOLDER_DIGITS, name);
         }
-        if (!folder && plan->sources.by_theme && *description->theme) {
-            plain_folder_name(description->theme, theme);
+        if (plan->sources.by_theme && *description->theme) {
+            plain_folder_name(description->theme, place.parent);
         }
-        add_cluster(plan, c, theme, names);
+        add_cluster(plan, c, place.parent, name);
     }
     size_t n = 0;
     for (size_t i = 0; i < plan->n_folders; i++) {

@@ -3,7 +3,8 @@
  *
  * Groups become "00 black shoes", "01 dogs", ..., and "unclustered", or by theme "Dogs/01 dogs in
  * the snow". Events are named by date instead and get their videos; those that
- * fit none go to "other videos". Classes have only their names. */
+ * fit none go to "other videos". Classes have only their names. A category that the user gave as a
+ * path is nested in its parents: "Kitchen/00 Mugs". */
 #ifndef ICA_EXPORTS_FOLDER_PLAN_H
 #define ICA_EXPORTS_FOLDER_PLAN_H
 
@@ -71,7 +72,8 @@ struct ica_export_sources {
     const char *target; /* a folder whose files ica_folder_plan_list() allows for, or NULL */
     bool is_linked;     /* those files are symbolic links */
     bool skips_strays;
-    bool by_theme; /* nest the groups' folders, if the result has themes */
+    bool by_theme;    /* nest the groups' folders, if the result has themes */
+    const char *into; /* the option that the groups were sorted by; may be NULL */
 };
 
 struct ica_planned_file {
@@ -82,7 +84,7 @@ struct ica_planned_file {
 };
 
 struct ica_planned_folder {
-    char theme[ICA_NAME_SIZE]; /* the folder that contains it, or "" */
+    char theme[ICA_NAME_SIZE]; /* the path of the folder that contains it, or "" */
     char name[ICA_NAME_SIZE];
     const struct ica_planned_file *files; /* images, then videos */
     size_t n_files;
@@ -90,7 +92,7 @@ struct ica_planned_folder {
 
 struct ica_folder_plan {
     struct ica_export_sources sources;
-    struct ica_planned_folder *folders; /* those of one theme are adjacent */
+    struct ica_planned_folder *folders;
     size_t n_folders;
     struct ica_planned_file *files; /* all of them, folder by folder */
     size_t n_files;
@@ -129,6 +131,17 @@ enum ica_status ica_folder_plan_list(const struct ica_folder_plan *plan, ica_vis
 
 /* Accepts an all-zero struct. */
 void ica_folder_plan_clear(struct ica_folder_plan *plan);
+
+/* Where the folder of a group belongs. */
+struct ica_folder_place {
+    char parent[ICA_NAME_SIZE];      /* "Home/Kitchen", of safe names; "" at the top */
+    char title[ICA_MAX_DESCRIPTION]; /* the group's text without those parents */
+};
+
+/* The place of the group called `text` by the paths in the option `into`, which may be NULL or "".
+ * Fails like ica_class_option_read(). */
+enum ica_status ica_folder_place_find(struct ica_folder_place *out, const char *into,
+                                      const char *text, struct ica_error *err) ICA_MUST_CHECK;
 
 /* The name of the folder for group `c` of the result. */
 #define ICA_FOLDER_NAME_SIZE 160

@@ -4,6 +4,7 @@ import collections
 import json
 import os
 import pathlib
+import re
 import subprocess
 import tempfile
 import unittest
@@ -47,6 +48,22 @@ class GroupBy(unittest.TestCase):
         groups = self.groups("--into", "Kitchen > Mugs\nWall > Clocks\nTower > Clocks\n")
         self.assertEqual(groups["Mugs"], shots("mug"))
         self.assertNotIn("Clocks", groups)
+
+    def test_a_pasted_tree_gives_nested_folders(self):
+        tree = ".\n├── Home\n│   └── Kitchen\n│       └── Mugs\n├── ..\n│   └── Candles\n└── Clocks\n\n7 directories\n"
+        with tempfile.TemporaryDirectory() as folder:
+            names, target = pathlib.Path(folder, "tree.txt"), pathlib.Path(folder, "sorted")
+            names.write_text(tree, encoding="utf-8")
+            self.result("--into", names, "--copy-to", target, files=[path for path in FILES if "mug" not in path])
+            self.result("--into", names, "--copy-to", target)
+            found = collections.defaultdict(set)
+            for file in target.rglob("*.jpg"):
+                found[re.sub(r"\d\d ", "", str(file.parent.relative_to(target)))].add(file.stem)
+        self.assertEqual(set(found), {"Home/Kitchen/Mugs", "_/Candles", "Clocks", OTHER})
+        self.assertEqual(found["Home/Kitchen/Mugs"], shots("mug"))
+
+    def test_a_name_that_descriptions_never_use_gets_its_images(self):
+        self.assertEqual(self.groups("--into", "analogue clocks, mugs")["analogue clocks"], shots("clock"))
 
     def test_groups_are_called_as_typed_and_the_rest_is_other(self):
         self.assertEqual(self.groups("--into", " CLOCKS,canecas ,, clocks, Other photos, receipts"),
