@@ -206,7 +206,8 @@ static enum ica_status deliver(struct job *job, const struct ica_output *output,
         .takeout = job->feed.takeout,
         .additions = job->target.is_sorted ? &job->target.additions : NULL,
         .skips_strays = settings->skip_screenshots,
-        .by_theme = settings->theme_folders};
+        .by_theme = settings->theme_folders,
+        .into = settings->grouping.into};
     status = ica_output_write(output, &job->result, &sources, &job->progress, err);
     if (status != ICA_ECANCELLED && !settings->quiet) {
         ica_sorted_target_tell(&job->target);
