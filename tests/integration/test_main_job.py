@@ -156,6 +156,17 @@ class PlainBaselines(unittest.TestCase):
                     self.assertGreater(sum(kind == name for kind, name in pairs) / len(photos), 0.8 if largest == "t-shirt" else 0.88)
                     self.assertLess(sum(kind not in names and name in names for kind, name in pairs), 3)
 
+    def test_images_that_look_alike_stay_although_every_name_is_weak(self):
+        """Each garment is blended with the same other photo, as faint defects are with the part that has them."""
+        def blend(levels):
+            pairs = zip(array.array("b", levels), array.array("b", GROCERIES[0][1]), strict=True)
+            return array.array("b", [round(0.4 * own + 0.6 * shared) for own, shared in pairs]).tobytes()
+
+        names = ["dress", "hat", "pants", "shoes"]
+        photos = tuple((kind, blend(levels)) for kind, levels in CLOTHING if kind in names)
+        n_right = sum(group.kinds.count(group.name) for group in cluster(photos, "--into", ",".join(names)))
+        self.assertGreater(n_right / len(photos), 0.9)
+
 
 class MixedPhotos(unittest.TestCase):
     def draws(self, size, count):

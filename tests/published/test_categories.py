@@ -96,6 +96,13 @@ class Categories(unittest.TestCase):
         for counts in self.sort("--into", "cats, zebras").values():
             self.assertEqual(list(counts), ["Other photos"])
 
+    @unittest.skipUnless(CONCEPTS.is_dir(), "no reference data at ICA_TEST_PHOTOS")
+    def test_names_are_read_as_typed_and_keep_their_kinds(self):
+        for kind in "watch", "lime", "cat":
+            self.copy(kind, f"{kind}/*")
+        self.assert_mostly(self.sort("--into", "clocks and watches, laptops or limes, pets"),
+                           {"watch": "clocks and watches", "lime": "laptops or limes", "cat": "pets"})
+
     def test_sprites_are_not_photos(self):
         self.draw("sprite", sprite)
         self.draw("pie", pie)

@@ -24,7 +24,7 @@ Matrix: TypeAlias = npt.NDArray[np.float32]
 class Entry(NamedTuple):
     english: str
     kind: str    # the level of a name, or the kind of a modifier
-    prompt: str  # empty if the entry has no embedding
+    prompt: str  # empty for a name that competes with no other; see plural_prompts()
     is_name: bool
 
 
