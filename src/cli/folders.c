@@ -111,12 +111,18 @@ static enum ica_status look_into(int parent, const char *path,
     return ICA_OK;
 }
 
-/* A theme can have any name, so its folder is recognised by the groups in it. */
+/* A theme or a category's parent can have any name, so its folder is recognised by the groups in
+ * it. A link is looked into only once, since it may lead in a circle. */
 static bool is_group_or_theme_folder(int parent, const char *name)
 {
+    struct stat facts;
     struct contents contents;
-    return is_group_name(name) || (!look_into(parent, name, is_group_folder, &contents, NULL) &&
-                                   contents.n > 0 && contents.is_grouped);
+    bool may_nest =
+        fstatat(parent, name, &facts, AT_SYMLINK_NOFOLLOW) == 0 && S_ISDIR(facts.st_mode);
+    return is_group_name(name) ||
+           (!look_into(parent, name, may_nest ? is_group_or_theme_folder : is_group_folder,
+                       &contents, NULL) &&
+            contents.n > 0 && contents.is_grouped);
 }
 
 /* Create the folder and its parents where they are missing, and see what it holds. */
