@@ -390,9 +390,8 @@ struct subfolder {
 
 /* Open `name` in the folder of a theme, or in the target if that is NULL. `out->folder` is to be
  * closed in any case. */
-static enum ica_status open_subfolder(struct filling *filling, const struct subfolder *theme,
-                                      const char *name, struct subfolder *out,
-                                      struct ica_error *err)
+static void open_subfolder(const struct filling *filling, const struct subfolder *theme,
+                           const char *name, struct subfolder *out)
 {
     int parent = theme ? theme->folder.fd : filling->root;
     *out = (struct subfolder){.folder.fd = -1};
@@ -400,19 +399,54 @@ static enum ica_status open_subfolder(struct filling *filling, const struct subf
                    theme ? theme->shown : "", theme ? "/" : "", name);
     out->is_absent = filling->is_rehearsal && faccessat(parent, name, F_OK, 0);
     if (out->is_absent) {
-        return ICA_OK;
+        return;
     }
     if (theme && theme->failure.status) {
         out->failure = theme->failure;
-        return ICA_OK;
+        return;
     }
     out->failure.status =
         ica_copy_folder_open(&out->folder, parent, name, filling->folders->link, &out->failure);
-    if (!filling->is_rehearsal || out->failure.status) {
+}
+
+static enum ica_status count_subfolder(struct filling *filling, const struct subfolder *subfolder,
+                                       struct ica_error *err)
+{
+    if (!filling->is_rehearsal || subfolder->is_absent || subfolder->failure.status) {
         return ICA_OK;
     }
     filling->n_expected++;
-    return count_names(filling, &out->folder, err);
+    return count_names(filling, &subfolder->folder, err);
+}
+
+/* Whether a planned folder before `f` lies in the folder `path`. */
+static bool is_earlier_parent(const struct ica_folder_plan *plan, size_t f, const char *path)
+{
+    size_t length = strlen(path);
+    while (f-- > 0) {
+        const char *other = plan->folders[f].theme;
+        if (strncmp(other, path, length) == 0 && (!other[length] || other[length] == '/')) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Count each folder above planned folder `f` once, however many groups it has. */
+static enum ica_status count_parents(struct filling *filling, size_t f, struct ica_error *err)
+{
+    char path[ICA_NAME_SIZE];
+    memcpy(path, filling->plan->folders[f].theme, sizeof path);
+    enum ica_status status = ICA_OK;
+    while (*path && !status && !is_earlier_parent(filling->plan, f, path)) {
+        struct subfolder parent;
+        open_subfolder(filling, NULL, path, &parent);
+        status = count_subfolder(filling, &parent, err);
+        ica_copy_folder_close(&parent.folder);
+        char *slash = strrchr(path, '/');
+        *(slash ? slash : path) = '\0';
+    }
+    return status;
 }
 
 static enum ica_status place_in(struct filling *filling, struct subfolder *group,
@@ -433,7 +467,8 @@ static enum ica_status fill_group(struct filling *filling, const struct subfolde
                                   const struct ica_planned_folder *planned, struct ica_error *err)
 {
     struct subfolder group;
-    enum ica_status status = open_subfolder(filling, theme, planned->name, &group, err);
+    open_subfolder(filling, theme, planned->name, &group);
+    enum ica_status status = count_subfolder(filling, &group, err);
     group.folder.n_numbered = filling->folders->numbered ? planned->n_files : 0;
     for (size_t i = 0; i < planned->n_files && !status; i++) {
         group.folder.position = i + 1;
@@ -451,7 +486,8 @@ static enum ica_status fill_groups(struct filling *filling, struct ica_error *er
         const struct ica_planned_folder *planned = &filling->plan->folders[f];
         if (*planned->theme && strcmp(planned->theme, theme.shown) != 0) {
             ica_copy_folder_close(&theme.folder);
-            status = open_subfolder(filling, NULL, planned->theme, &theme, err);
+            open_subfolder(filling, NULL, planned->theme, &theme);
+            status = filling->is_rehearsal ? count_parents(filling, f, err) : ICA_OK;
         }
         if (!status) {
             status = fill_group(filling, *planned->theme ? &theme : NULL, planned, err);

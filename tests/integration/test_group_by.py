@@ -62,6 +62,15 @@ class GroupBy(unittest.TestCase):
         self.assertEqual(set(found), {"Home/Kitchen/Mugs", "_/Candles", "Clocks", OTHER})
         self.assertEqual(found["Home/Kitchen/Mugs"], shots("mug"))
 
+    def test_a_collection_is_exported_to_the_same_nested_folders_twice(self):
+        with tempfile.TemporaryDirectory() as folder:
+            target = pathlib.Path(folder, "sorted")
+            show = ["show", support.SAMPLES, "--copy-to", target]
+            for command in ["add", support.SAMPLES, "--into", "Home/Kitchen/Mugs, Home/Clocks, Home/Kitchen/Candles"], show, show:
+                subprocess.run([support.PROGRAM, "collections", *command, "-q"], env=os.environ | {"XDG_DATA_HOME": folder},
+                               stdout=subprocess.DEVNULL, check=True)
+            self.assertEqual({file.stem for file in target.glob("Home/Kitchen/* Mugs/*.jpg")}, shots("mug"))
+
     def test_a_name_that_descriptions_never_use_gets_its_images(self):
         self.assertEqual(self.groups("--into", "analogue clocks, mugs")["analogue clocks"], shots("clock"))
 
