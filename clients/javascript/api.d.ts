@@ -447,7 +447,7 @@ export interface components {
             hidden_twins: number[];
         };
         ExportFiles: {
-            /** @description The screenshots and documents that are in a group of photos from other folders, if there are any. They may be private. */
+            /** @description The screenshots, and the documents that are in a group of photos from other folders, if there are any. They may be private. */
             screenshots?: number[];
             /** @description The listed images that are the same shot as a hidden one, if there are any. */
             hidden_twins?: number[];

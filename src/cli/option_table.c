@@ -451,8 +451,8 @@ const struct ica_option ica_options[] = {
      .help = "keep an album's order in the names of its copies or links: \"001 IMG_7.jpg\""},
     {.name = "skip-screenshots", .type = ICA_OPTION_FLAG, INTO(skip_screenshots),
      .commands = CLUSTER | COLLECTIONS, .group = "Output",
-     .help = "keep screenshots and documents out of folders and galleries if they come from "
-             "another folder than their group's photos"},
+     .help = "keep screenshots out of folders and reports, and documents that come from another "
+             "folder than their group's photos"},
 
     {.name = "copy-to", .type = ICA_OPTION_TEXT, INTO(copy_to),
      .commands = SEARCH, .group = "Output", .argument = "DIR",

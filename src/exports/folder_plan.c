@@ -368,6 +368,10 @@ static void add_cluster(struct ica_folder_plan *plan, size_t c, const char *them
         ica_folder_name(sources->result, c, numbered);
         add_folder(plan, theme, name ? name : numbered);
     }
+    if (sources->additions) { /* they come first, so that they keep their names */
+        add_gathered(
+            plan, sources->additions->groups[sources->result->images[clusters[c].medoid].source]);
+    }
     for (size_t m = 0; m < clusters[c].n_members; m++) {
         size_t row = clusters[c].members[m];
         size_t file = sources->result->images[row].source;
@@ -381,10 +385,6 @@ static void add_cluster(struct ica_folder_plan *plan, size_t c, const char *them
         }
     }
     add_videos(plan, c);
-    if (sources->additions) {
-        add_gathered(
-            plan, sources->additions->groups[sources->result->images[clusters[c].medoid].source]);
-    }
 }
 
 /* Ungrouped images are left out: their folder is in no theme. */

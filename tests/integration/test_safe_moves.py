@@ -296,7 +296,7 @@ class Statements(SafeMoves):
         self.sorted_file("scan (2).jpg").write_bytes(picture("3"))
         os.utime(self.sorted_file("scan (2).jpg"), (1e9, 1e9))
         self.sort("in --move-to out")
-        self.assertEqual(self.sorted_file("scan (3).jpg").read_bytes(), picture("2"))
+        self.assertCountEqual([path.read_bytes() for path in self.out.glob("*/*")], map(picture, "123"))
 
     def test_already_there_includes_the_related_files(self):
         self.write({"a.jpg": None, "b.jpg": None, "b.xmp": b"old", "x/c.jpg": MUG, "x/c.xmp": b"x", "y/c.jpg": MUG, "y/c.xmp": b"y"})

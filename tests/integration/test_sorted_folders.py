@@ -66,6 +66,15 @@ class Adding(FolderTest):
         self.assertEqual(self.folders(), {"Kitchen/Mugs": {"mug-1", "mug-2"}, "clocks": {"clock-1", "clock-2"},
                                           "Candles": {"candle-1", "candle-2"}})
 
+    def test_categories_of_one_name_keep_their_own_folders(self):
+        self.put("in", *photos("mug", 1, 2), *photos("clock", 1, 2))
+        for folder in ("Attic/Mugs", "Kitchen/Mugs", "Hall"):
+            self.put(f"out/{folder}")
+        self.cluster("in --move-to out --into", "Kitchen > Mugs, Hall > Clocks")
+        self.assertEqual(self.folders(), {"Kitchen/Mugs": {"mug-1", "mug-2"}, "Hall/Clocks": {"clock-1", "clock-2"}})
+        self.cluster("--move-back out")
+        self.assertEqual(len(tree(self.inbox)), 4)
+
     def test_a_kind_that_has_collected_in_unclustered_gets_its_folder(self):
         for flag in ("--move-to", "--copy-to"):
             self.out = self.home / flag[2:]
@@ -148,7 +157,7 @@ class Adding(FolderTest):
 
     def test_a_dry_run_writes_nothing_and_lists_what_happens(self):
         for flag in ("--copy-to", "--link-to", "--move-to"):
-            for folder, sample in ((f"first{flag}", "mug-1"), (f"second{flag}", "mug-2")):
+            for folder, sample in ((f"first{flag}", "mug-1"), (f"second{flag}", "balloon-1")):
                 self.put(folder, sample)
                 (self.home / folder / f"{sample}.jpg").rename(self.home / folder / "a.jpg")
                 (self.home / folder / "a.xmp").write_text(sample)

@@ -90,18 +90,33 @@ static const char *title_of(const char *folder)
     return name + (n > 0 && name[n] ? n + 1 : 0);
 }
 
-/* The folder that has the name of a category or class; else `otherwise`. */
+static bool is_at_place(const char *folder, const struct ica_folder_place *place)
+{
+    char title[ICA_NAME_SIZE];
+    size_t length = strlen(place->parent);
+    ica_portable_text(title, place->title, strlen(place->title));
+    return ica_path_folder_length(folder) == length + (length > 0) &&
+           strncasecmp(folder, place->parent, length) == 0 &&
+           strcasecmp(title_of(folder), title) == 0;
+}
+
+/* The folder of the category or class `text`: the one at its place, or else any that has its name.
+ * ICA_NOISE if there is none. */
 static int32_t find_namesake(const struct ica_sorted_files *files, const char *text,
-                             int32_t otherwise)
+                             const struct ica_folder_place *place)
 {
     char name[ICA_NAME_SIZE];
+    int32_t found = ICA_NOISE;
     ica_portable_text(name, text, strlen(text));
     for (size_t folder = 0; folder < files->n_folders; folder++) {
-        if (strcasecmp(title_of(files->folders[folder]), name) == 0) {
+        if (is_at_place(files->folders[folder], place)) {
             return (int32_t)folder;
         }
+        if (found == ICA_NOISE && strcasecmp(title_of(files->folders[folder]), name) == 0) {
+            found = (int32_t)folder;
+        }
     }
-    return otherwise;
+    return found;
 }
 
 /* The new images, then the examples and the unclustered images. `files` borrows their paths. */
@@ -185,16 +200,26 @@ static enum ica_status run_jointly(struct ica_sorted_target *self, const struct 
 }
 
 /* A category or class goes to the folder of its name, if there is one. */
-static void prefer_namesakes(const struct ica_sorted_target *self, const struct joint_list *list)
+static enum ica_status prefer_namesakes(const struct ica_sorted_target *self,
+                                        const struct joint_list *list, const char *into,
+                                        struct ica_error *err)
 {
     const struct ica_result *joint = &self->joint;
-    for (size_t row = 0; row < joint->n_images && joint->descriptions; row++) {
-        int32_t *folder = &list->folders[joint->images[row].source];
-        int32_t cluster = joint->clustering.memberships[row].cluster;
-        if (!joint->clustering.clusters[cluster].unclustered) {
-            *folder = find_namesake(&self->files, joint->descriptions[cluster].text, *folder);
+    enum ica_status status = ICA_OK;
+    for (size_t c = 0; c < joint->clustering.n_clusters && joint->descriptions && !status; c++) {
+        const struct ica_cluster *cluster = &joint->clustering.clusters[c];
+        const char *text = joint->descriptions[c].text;
+        struct ica_folder_place place;
+        if (cluster->unclustered) {
+            continue;
+        }
+        status = ica_folder_place_find(&place, into, text, err);
+        int32_t namesake = status ? ICA_NOISE : find_namesake(&self->files, text, &place);
+        for (size_t m = 0; m < cluster->n_members && namesake != ICA_NOISE; m++) {
+            list->folders[joint->images[cluster->members[m]].source] = namesake;
         }
     }
+    return status;
 }
 
 /* Unclustered images leave only for a folder that new images begin, so that a run does not undo the
@@ -265,10 +290,9 @@ enum ica_status ica_sorted_target_choose(struct ica_sorted_target *self,
     }
     if (self->n_new > 0) {
         status = run_jointly(self, &list, engine, feed->settings, classes, progress, err);
-    }
-    if (!status && self->n_new > 0) {
-        prefer_namesakes(self, &list);
-        status = gather(self, &list, err);
+        status =
+            status ? status : prefer_namesakes(self, &list, feed->settings->grouping.into, err);
+        status = status ? status : gather(self, &list, err);
     }
     return status ? status : find_groups(self, &list, feed->found.n_items, err);
 }
