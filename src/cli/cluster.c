@@ -182,6 +182,8 @@ static enum ica_status prepare(struct job *job, struct ica_program *program,
     if (!status && job->target.is_sorted) {
         status = ica_sorted_target_choose(&job->target, &job->engine, &job->feed, classes_of(job),
                                           &job->progress, err);
+        settings->max_images =
+            ica_size_min(settings->max_images + job->target.n_gathered, ICA_MAX_IMAGES);
     }
     return status || !job->is_by_person ? status
                                         : ica_person_groups_prepare(&job->engine, false, NULL, err);

@@ -132,6 +132,23 @@ enum ica_status ica_feed_find(struct ica_feed *feed, const struct ica_settings *
     return feed->found.n_items > 0 ? ignore_private(feed, err) : nothing_found(feed, err);
 }
 
+enum ica_status ica_feed_add(struct ica_feed *feed, const struct ica_found *file,
+                             struct ica_error *err)
+{
+    struct ica_found_list *found = &feed->found;
+    struct ica_found copy = *file;
+    copy.path = ica_text_copy(file->path);
+    free(feed->names);
+    feed->names = ica_array_new(found->n_items + 1, sizeof *feed->names);
+    if (!copy.path || !feed->names ||
+        !ICA_RESERVE(found->items, found->capacity, found->n_items + 1)) {
+        free(copy.path);
+        return ica_error_nomem(err, "the list of files");
+    }
+    found->items[found->n_items++] = copy;
+    return ICA_OK;
+}
+
 /* Note a file that is no image, by its format if people would call it a picture or a film. */
 static enum ica_status skip(struct ica_feed *feed, const char *path, const struct ica_buffer *head,
                             struct ica_error *err)

@@ -53,6 +53,10 @@ enum ica_status ica_feed_list(struct ica_feed *feed, const struct ica_settings *
                               struct ica_found files[], size_t n,
                               struct ica_error *err) ICA_MUST_CHECK;
 
+/* Add a copy of a readable `file` to those of ica_feed_find(), before the run. ICA_ENOMEM. */
+enum ica_status ica_feed_add(struct ica_feed *feed, const struct ica_found *file,
+                             struct ica_error *err) ICA_MUST_CHECK;
+
 /* Whether ica_feed_run() would give this file to a run as an image or a video. */
 bool ica_feed_takes(const struct ica_feed *feed, const struct ica_engine *engine,
                     const struct ica_found *found);

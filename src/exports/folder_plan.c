@@ -346,14 +346,20 @@ static void add_videos(struct ica_folder_plan *plan, size_t event)
     }
 }
 
-static void add_gathered(struct ica_folder_plan *plan, int32_t group)
+/* NULL unless the image in that row of the result leaves the target's folder `unclustered`. */
+static const char *gathered_path(const struct ica_export_sources *sources, size_t row)
 {
-    const struct ica_additions *additions = plan->sources.additions;
-    for (size_t i = 0; i < additions->n_gathered; i++) {
-        if (additions->gathered[i].group == group) {
-            add_file(plan, (struct ica_planned_file){.path = additions->gathered[i].path,
-                                                     .row = SIZE_MAX,
-                                                     .is_gathered = true});
+    return sources->additions ? sources->additions->gathered[sources->result->images[row].source]
+                              : NULL;
+}
+
+static void add_gathered(struct ica_folder_plan *plan, const struct ica_cluster *cluster)
+{
+    for (size_t m = 0; m < cluster->n_members; m++) {
+        const char *path = gathered_path(&plan->sources, cluster->members[m]);
+        if (path) {
+            add_file(plan, (struct ica_planned_file){
+                               .path = path, .row = cluster->members[m], .is_gathered = true});
         }
     }
 }
@@ -368,10 +374,7 @@ static void add_cluster(struct ica_folder_plan *plan, size_t c, const char *them
         ica_folder_name(sources->result, c, numbered);
         add_folder(plan, theme, name ? name : numbered);
     }
-    if (sources->additions) { /* they come first, so that they keep their names */
-        add_gathered(
-            plan, sources->additions->groups[sources->result->images[clusters[c].medoid].source]);
-    }
+    add_gathered(plan, &clusters[c]); /* first, so that they keep their names */
     for (size_t m = 0; m < clusters[c].n_members; m++) {
         size_t row = clusters[c].members[m];
         size_t file = sources->result->images[row].source;
@@ -412,16 +415,11 @@ static enum ica_status add_themes(struct ica_folder_plan *plan, struct ica_error
     return status;
 }
 
-static size_t count_gathered(const struct ica_export_sources *sources)
-{
-    return sources->additions ? sources->additions->n_gathered : 0;
-}
-
 /* False when out of memory. */
 static bool make_room(struct ica_folder_plan *plan)
 {
     const struct ica_clustering *clustering = &plan->sources.result->clustering;
-    size_t n_files = plan->videos.n + count_gathered(&plan->sources);
+    size_t n_files = plan->videos.n;
     for (size_t c = 0; c < clustering->n_clusters; c++) {
         n_files += clustering->clusters[c].n_members; /* groups of people overlap */
     }
@@ -563,16 +561,15 @@ enum ica_status ica_folder_plan_make(struct ica_folder_plan *plan,
 {
     const struct ica_result *result = sources->result;
     *plan = (struct ica_folder_plan){.sources = *sources};
-    size_t n = result->n_images + count_gathered(sources);
-    const char **images = ica_scratch_array(&plan->memory, n, sizeof *images);
+    const char **images = ica_scratch_array(&plan->memory, result->n_images, sizeof *images);
     if (!images) {
         return ica_error_nomem(err, "the list of files");
     }
-    for (size_t i = 0; i < n; i++) {
-        images[i] = i < result->n_images ? sources->files[result->images[i].source]
-                                         : sources->additions->gathered[i - result->n_images].path;
+    for (size_t i = 0; i < result->n_images; i++) {
+        const char *gathered = gathered_path(sources, i);
+        images[i] = gathered ? gathered : sources->files[result->images[i].source];
     }
-    size_t n_local = sources->uploads ? 0 : n;
+    size_t n_local = sources->uploads ? 0 : result->n_images;
     enum ica_status status = find_companions(plan, images, n_local, err);
     status = status ? status
                     : ica_strays_find(&plan->strays, result, sources->stored, &plan->memory, err);

@@ -31,7 +31,12 @@ bool ica_is_event_folder_name(const char *name);
 #define ICA_OTHER_VIDEOS_FOLDER "other videos"
 #define ICA_MIN_FOLDER_DIGITS   2
 
-enum ica_presence { ICA_IS_NEW, ICA_IS_THERE, ICA_LACKS_RELATED_FILES };
+enum ica_presence {
+    ICA_IS_NEW,
+    ICA_IS_THERE,
+    ICA_LACKS_RELATED_FILES,
+    ICA_IS_INSIDE, /* it is no input, but a file of the target */
+};
 
 /* A related file that the sorted copy of its image lacks. */
 struct ica_related_gap {
@@ -40,21 +45,15 @@ struct ica_related_gap {
     bool differs; /* a file with other bytes is there */
 };
 
-/* An image of the target's folder `unclustered`, which moves to the folder of a new group. */
-struct ica_gathered_image {
-    const char *path;
-    int32_t group;
-};
-
 /* How the files of a run join a target that is sorted already. Everything is borrowed. */
 struct ica_additions {
-    const int32_t *groups;              /* per file */
     const char *const *folders;         /* per file: the existing folder of its group, or NULL */
     const enum ica_presence *presences; /* per file; only new ones are planned */
     const struct ica_related_gap *gaps;
     size_t n_gaps;
-    const struct ica_gathered_image *gathered;
-    size_t n_gathered;
+    /* Per file: the path of it or its copy in `unclustered`, if that moves to a new folder; or
+     * NULL. */
+    const char *const *gathered;
     size_t next_number; /* of the first new folder; SIZE_MAX if folders have no numbers */
 };
 
@@ -79,8 +78,8 @@ struct ica_export_sources {
 struct ica_planned_file {
     const char *path;
     const struct ica_upload *upload; /* NULL for a file on disk */
-    size_t row;       /* the image's row in the result; SIZE_MAX for any other file */
-    bool is_gathered; /* it is in the target already, and is moved from there */
+    size_t row;                      /* the image's row in the result; SIZE_MAX for a video */
+    bool is_gathered;                /* it is in the target already, and is moved from there */
 };
 
 struct ica_planned_folder {

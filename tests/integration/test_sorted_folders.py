@@ -76,13 +76,15 @@ class Adding(FolderTest):
         self.assertEqual(len(tree(self.inbox)), 4)
 
     def test_a_kind_that_has_collected_in_unclustered_gets_its_folder(self):
-        for flag in ("--move-to", "--copy-to"):
+        for flag, late in (("--move-to", "mug-3"), ("--copy-to", "balloon-4")):
             self.out = self.home / flag[2:]
+            shutil.rmtree(self.inbox, ignore_errors=True)
             self.put(f"{flag[2:]}/00 mugs", *photos("mug", 1, 2, 3))
-            self.put(f"{flag[2:]}/unclustered", *photos("balloon", 1, 2, 3), "clock-1")
+            self.put(f"{flag[2:]}/unclustered", *photos("balloon", 1, 2, 3, 4), "clock-1")
+            next(self.out.glob(f"*/{late}.jpg")).unlink()
             (self.out / "unclustered/balloon-1.xmp").write_text("edits")
             before = tree(self.out)
-            self.put("in", "balloon-4")
+            self.put("in", late, "balloon-2")
             self.cluster(f"in {flag} {flag[2:]}")
             found = self.folders(flag[2:])
             self.assertEqual(found.pop("unclustered"), {"clock-1"})

@@ -222,58 +222,62 @@ static enum ica_status prefer_namesakes(const struct ica_sorted_target *self,
     return status;
 }
 
-/* Unclustered images leave only for a folder that new images begin, so that a run does not undo the
- * user's choice to put an image there. */
-static enum ica_status gather(struct ica_sorted_target *self, const struct joint_list *list,
-                              struct ica_error *err)
+/* An unclustered image leaves only for a new folder. For the others it has been found unfit before,
+ * or the user has taken it out. */
+static bool is_gathered(const struct ica_sorted_target *self, const struct joint_list *list,
+                        size_t i)
+{
+    return i >= self->n_new && list->folders[i] >= (int32_t)self->files.n_folders;
+}
+
+/* Give each input its group. A gathered image is named and reported through the input that it is a
+ * copy of, or else becomes an input itself. */
+static enum ica_status settle_inputs(struct ica_sorted_target *self, const struct joint_list *list,
+                                     struct ica_feed *feed, struct ica_error *err)
 {
     struct ica_sorted_files *files = &self->files;
-    struct ica_gathered_image *gathered =
-        ica_scratch_array(&files->memory, list->n, sizeof *gathered);
-    bool *is_begun =
-        ica_scratch_array(&files->memory, self->joint.clustering.n_clusters, sizeof *is_begun);
+    size_t n = feed->found.n_items;
+    self->inputs = ica_scratch_array(&files->memory, n + list->n, sizeof *self->inputs);
+    struct ica_sorted_input **originals =
+        ica_scratch_array(&files->memory, files->found.n_items, sizeof(struct ica_sorted_input *));
     if (files->memory.failed) {
         return ica_error_nomem(err, "the list of files");
     }
-    self->additions.gathered = gathered;
     for (size_t i = 0; i < list->n; i++) {
-        int32_t group = list->folders[i];
-        if (group < (int32_t)files->n_folders) {
-            continue;
-        }
-        bool *is_group_begun = &is_begun[(size_t)group - files->n_folders];
-        if (i < self->n_new) {
-            *is_group_begun = true;
-        } else if (*is_group_begun) {
-            gathered[self->additions.n_gathered++] =
-                (struct ica_gathered_image){list->files[i].path, group};
-            files->folder_of[list->origins[i]] = group;
+        if (is_gathered(self, list, i)) {
+            files->folder_of[list->origins[i]] = list->folders[i];
         }
     }
-    return ICA_OK;
-}
-
-static enum ica_status find_groups(struct ica_sorted_target *self, const struct joint_list *list,
-                                   size_t n_inputs, struct ica_error *err)
-{
-    self->groups = ica_scratch_array(&self->files.memory, n_inputs, sizeof *self->groups);
-    if (!self->groups) {
-        return ica_error_nomem(err, "the list of files");
-    }
-    for (size_t i = 0; i < n_inputs; i++) {
+    for (size_t i = 0; i < n; i++) {
         size_t copy = self->there.copies[i];
-        int32_t folder = copy == ICA_NO_COPY ? ICA_NOISE : self->files.folder_of[copy];
-        self->groups[i] = folder < 0 ? ICA_NOISE : folder;
+        int32_t folder = copy == ICA_NO_COPY ? ICA_NOISE : files->folder_of[copy];
+        self->inputs[i] = (struct ica_sorted_input){folder < 0 ? ICA_NOISE : folder,
+                                                    self->there.presences[i], NULL};
+        if (copy != ICA_NO_COPY) {
+            originals[copy] = &self->inputs[i];
+        }
     }
-    for (size_t i = 0; i < self->n_new; i++) {
-        self->groups[list->origins[i]] = list->folders[i];
+    enum ica_status status = ICA_OK;
+    for (size_t i = 0; i < list->n && !status; i++) {
+        if (i < self->n_new) {
+            self->inputs[list->origins[i]].group = list->folders[i];
+        } else if (is_gathered(self, list, i)) {
+            struct ica_sorted_input *input = originals[list->origins[i]];
+            if (!input) {
+                input = &self->inputs[n++];
+                *input =
+                    (struct ica_sorted_input){.group = list->folders[i], .presence = ICA_IS_INSIDE};
+                status = ica_feed_add(feed, &list->files[i], err);
+            }
+            input->gathered = list->files[i].path;
+            self->n_gathered++;
+        }
     }
-    return ICA_OK;
+    return status;
 }
 
 enum ica_status ica_sorted_target_choose(struct ica_sorted_target *self,
-                                         const struct ica_engine *engine,
-                                         const struct ica_feed *feed,
+                                         const struct ica_engine *engine, struct ica_feed *feed,
                                          const struct ica_learnt_classes *classes,
                                          struct ica_progress *progress, struct ica_error *err)
 {
@@ -292,9 +296,8 @@ enum ica_status ica_sorted_target_choose(struct ica_sorted_target *self,
         status = run_jointly(self, &list, engine, feed->settings, classes, progress, err);
         status =
             status ? status : prefer_namesakes(self, &list, feed->settings->grouping.into, err);
-        status = status ? status : gather(self, &list, err);
     }
-    return status ? status : find_groups(self, &list, feed->found.n_items, err);
+    return status ? status : settle_inputs(self, &list, feed, err);
 }
 
 /* ---- The result ---- */
@@ -342,6 +345,7 @@ enum ica_status ica_sorted_target_finish(struct ica_sorted_target *self, struct 
     struct ica_sorted_files *files = &self->files;
     int32_t *groups = ica_scratch_array(&files->memory, feed->n_names, sizeof *groups);
     const char **folders = ica_scratch_array(&files->memory, feed->n_names, sizeof *folders);
+    const char **gathered = ica_scratch_array(&files->memory, feed->n_names, sizeof *gathered);
     enum ica_presence *presences =
         ica_scratch_array(&files->memory, feed->n_names, sizeof *presences);
     if (files->memory.failed) {
@@ -349,19 +353,19 @@ enum ica_status ica_sorted_target_finish(struct ica_sorted_target *self, struct 
     }
     for (size_t i = 0, file = 0; i < feed->found.n_items && file < feed->n_names; i++) {
         if (feed->found.items[i].path == feed->names[file]) {
-            groups[file] = self->groups[i];
+            groups[file] = self->inputs[i].group;
             folders[file] =
                 (size_t)groups[file] < files->n_folders ? files->folders[groups[file]] : NULL;
-            presences[file++] = self->there.presences[i];
+            gathered[file] = self->inputs[i].gathered;
+            presences[file++] = self->inputs[i].presence;
         }
     }
-    struct ica_additions *additions = &self->additions;
-    additions->groups = groups;
-    additions->folders = folders;
-    additions->presences = presences;
-    additions->gaps = self->there.gaps;
-    additions->n_gaps = self->there.n_gaps;
-    additions->next_number = next_number(files);
+    self->additions = (struct ica_additions){.folders = folders,
+                                             .presences = presences,
+                                             .gaps = self->there.gaps,
+                                             .n_gaps = self->there.n_gaps,
+                                             .gathered = gathered,
+                                             .next_number = next_number(files)};
     size_t n_groups = files->n_folders + self->joint.clustering.n_clusters;
     enum ica_status status =
         ica_run_finish_groups(run, groups, n_groups, NULL, options, result, err);
@@ -370,7 +374,7 @@ enum ica_status ica_sorted_target_finish(struct ica_sorted_target *self, struct 
 
 void ica_sorted_target_tell(const struct ica_sorted_target *self)
 {
-    size_t n = self->additions.n_gathered;
+    size_t n = self->n_gathered;
     if (self->is_sorted && self->n_new == 0) {
         ica_complain("no image is new, so nothing was grouped again. To sort them another way, "
                      "choose another folder than %.300s",

@@ -16,9 +16,13 @@ struct ica_sorted_target {
     bool is_examples; /* --like names it */
     struct ica_sorted_files files;
     struct ica_sorted_copies there;
-    int32_t *groups; /* per input that was found: one of the folders, a new group beyond those, or
-                        ICA_NOISE */
-    size_t n_new;    /* images that are not there */
+    struct ica_sorted_input {
+        int32_t group; /* one of the folders, a new group beyond those, or ICA_NOISE */
+        enum ica_presence presence;
+        const char *gathered; /* see struct ica_additions */
+    } * inputs;               /* one per file of the feed */
+    size_t n_gathered;
+    size_t n_new;            /* images that are not there */
     struct ica_result joint; /* the new images and the examples, grouped together */
     struct ica_additions additions;
 };
@@ -29,12 +33,14 @@ enum ica_status ica_sorted_target_open(struct ica_sorted_target *self,
                                        const struct ica_settings *settings,
                                        struct ica_error *err) ICA_MUST_CHECK;
 
-/* Choose folders for the images that `feed` has found and the sorted target lacks. `classes` are
- * those of --like, or NULL. Fails like a run. */
-enum ica_status
-ica_sorted_target_choose(struct ica_sorted_target *self, const struct ica_engine *engine,
-                         const struct ica_feed *feed, const struct ica_learnt_classes *classes,
-                         struct ica_progress *progress, struct ica_error *err) ICA_MUST_CHECK;
+/* Choose folders for the images that `feed` has found and the sorted target lacks. Images that
+ * leave its folder `unclustered` are added to the feed. `classes` are those of --like, or NULL.
+ * Fails like a run. */
+enum ica_status ica_sorted_target_choose(struct ica_sorted_target *self,
+                                         const struct ica_engine *engine, struct ica_feed *feed,
+                                         const struct ica_learnt_classes *classes,
+                                         struct ica_progress *progress,
+                                         struct ica_error *err) ICA_MUST_CHECK;
 
 /* Like ica_run_finish() for the run of that feed. The groups are the chosen folders.
  * Fills `additions`. */
