@@ -14,32 +14,50 @@
 
 typedef uint64_t read_limit(const char *folder, bool is_v2);
 
-/* The first or second number in a file; UINT64_MAX for "max", for -1, or without the file. */
-static uint64_t read_number(const char *folder, const char *name, bool is_second)
+static uint64_t lesser(uint64_t a, uint64_t b)
+{
+    return a < b ? a : b;
+}
+
+/* The number that follows `label` in the first line of a file that has it; UINT64_MAX for "max",
+ * for -1, or without such a line or file. */
+static uint64_t read_number(const char *folder, const char *name, const char *label)
 {
     char path[MAX_PATH_BYTES];
-    char line[MAX_LINE_BYTES] = "";
+    char line[MAX_LINE_BYTES];
     bool fits = snprintf(path, sizeof path, "%s/%s", folder, name) < (int)sizeof path;
     FILE *file = fits ? fopen(path, "re") : NULL;
-    if (file) {
-        (void)!fgets(line, sizeof line, file);
-        (void)fclose(file);
+    if (!file) {
+        return UINT64_MAX;
     }
-    const char *text = line + (is_second ? strcspn(line, " ") : 0);
+    const char *found = NULL;
+    while (!found && fgets(line, sizeof line, file)) {
+        found = strstr(line, label);
+    }
+    (void)fclose(file);
+    const char *text = found ? found + strlen(label) : "";
     char *end = NULL;
     uint64_t number = strtoull(text, &end, 10);
     return end == text ? UINT64_MAX : number;
 }
 
+/* Above `memory.high` the kernel kills nothing, but throttles the process until it nearly stops. In
+ * v1, `memory.stat` also tells the limit of the enclosing groups, which a container cannot see. */
 static uint64_t read_memory(const char *folder, bool is_v2)
 {
-    return read_number(folder, is_v2 ? "memory.max" : "memory.limit_in_bytes", false);
+    if (is_v2) {
+        return lesser(read_number(folder, "memory.max", ""),
+                      read_number(folder, "memory.high", ""));
+    }
+    return lesser(read_number(folder, "memory.limit_in_bytes", ""),
+                  read_number(folder, "memory.stat", "hierarchical_memory_limit "));
 }
 
 static uint64_t read_cpus(const char *folder, bool is_v2)
 {
-    uint64_t quota = read_number(folder, is_v2 ? "cpu.max" : "cpu.cfs_quota_us", false);
-    uint64_t period = read_number(folder, is_v2 ? "cpu.max" : "cpu.cfs_period_us", is_v2);
+    uint64_t quota = read_number(folder, is_v2 ? "cpu.max" : "cpu.cfs_quota_us", "");
+    uint64_t period =
+        read_number(folder, is_v2 ? "cpu.max" : "cpu.cfs_period_us", is_v2 ? " " : "");
     return quota == UINT64_MAX || period == 0 ? UINT64_MAX : quota / period + (quota % period > 0);
 }
 
@@ -73,8 +91,7 @@ static uint64_t find_least(const char *root, const char *controller, read_limit 
             *end = 0;
             (void)snprintf(path, sizeof path, "%s/sys/fs/cgroup/%s%s", root,
                            is_v2 ? "" : controller, group);
-            uint64_t limit = reader(path, is_v2);
-            least = limit < least ? limit : least;
+            least = lesser(least, reader(path, is_v2));
         }
     }
     if (groups) {
@@ -95,8 +112,7 @@ uint64_t ica_cgroup_cpu_limit(const char *root)
 
 static uint64_t clamp(uint64_t value, uint64_t least, uint64_t most)
 {
-    value = value < least ? least : value;
-    return value < most ? value : most;
+    return lesser(value < least ? least : value, most);
 }
 
 uint64_t ica_cgroup_decoder_bytes(const char *root, uint64_t most_bytes)

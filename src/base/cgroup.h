@@ -8,7 +8,7 @@
 #include <stddef.h>
 #include <stdint.h>
 
-/* The memory limit in bytes. */
+/* The memory limit in bytes, above which the process is killed or throttled. */
 uint64_t ica_cgroup_memory_limit(const char *root);
 
 /* The CPU quota in processors, rounded up. */

@@ -41,6 +41,11 @@ static void test_least_of_all_around_counts(void **state)
     put(root, "sys/fs/cgroup/system.slice/memory.max", "2000000000\n");
     put(root, "sys/fs/cgroup/memory.max", "3000000000\n");
     assert_true(ica_cgroup_memory_limit(root) == 2000000000);
+    put(root, "sys/fs/cgroup/system.slice/images.service/memory.high", "max\n");
+    put(root, "sys/fs/cgroup/system.slice/memory.high", "2500000000\n");
+    assert_true(ica_cgroup_memory_limit(root) == 2000000000);
+    put(root, "sys/fs/cgroup/system.slice/images.service/memory.high", "1000000000\n");
+    assert_true(ica_cgroup_memory_limit(root) == 1000000000);
     put(root, "sys/fs/cgroup/system.slice/images.service/cpu.max", "max 100000\n");
     assert_true(ica_cgroup_cpu_limit(root) == UINT64_MAX);
     put(root, "sys/fs/cgroup/system.slice/cpu.max", "125000 50000\n");
@@ -57,6 +62,11 @@ static void test_version_1(void **state)
     put(root, "proc/self/cgroup", "5:cpu,memory:/docker/4f1\n4:pids:/docker/4f1\n0::/\n");
     put(root, "sys/fs/cgroup/memory/memory.limit_in_bytes", "536870912\n");
     assert_true(ica_cgroup_memory_limit(root) == 536870912);
+    /* The limit is on a group above the container's own. */
+    put(root, "sys/fs/cgroup/memory/memory.limit_in_bytes", "9223372036854771712\n");
+    put(root, "sys/fs/cgroup/memory/memory.stat",
+        "cache 4096\nhierarchical_memory_limit 1073741824\nhierarchical_memsw_limit 2147483648\n");
+    assert_true(ica_cgroup_memory_limit(root) == 1073741824);
     put(root, "sys/fs/cgroup/cpu/cpu.cfs_period_us", "100000\n");
     put(root, "sys/fs/cgroup/cpu/cpu.cfs_quota_us", "-1\n");
     assert_true(ica_cgroup_cpu_limit(root) == UINT64_MAX);
