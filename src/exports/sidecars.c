@@ -10,8 +10,9 @@
 
 #include "base/file_io.h"
 #include "base/memory.h"
-#include "domain/image/takeout_name.h"
+#include "base/text.h"
 #include "support/files/folders.h"
+#include "support/takeout/other_parts.h"
 
 struct photo {
     const char *path;
@@ -27,13 +28,15 @@ static int by_folder(const void *a, const void *b)
                               : strncmp(x->path, y->path, x->name);
 }
 
-/* The listing has whole paths. */
 static enum ica_status read_file(struct ica_image_folder *self, const char *path, size_t max_bytes,
                                  struct ica_buffer *out, struct ica_error *err)
 {
-    (void)self;
+    char *whole = ica_path_below(self->path, path);
+    enum ica_status status =
+        whole ? ica_file_read(whole, out, err) : ica_error_nomem(err, "a path");
     (void)max_bytes;
-    return ica_file_read(path, out, err);
+    free(whole);
+    return status;
 }
 
 /* A folder that cannot be listed has no files. False when out of memory. */
@@ -43,7 +46,7 @@ static bool add_files(struct ica_folder_files *files, const char *folder)
     size_t n = ica_folder_entries_read(&entries, folder, NULL, 0, NULL) ? 0 : entries.n;
     bool ok = n == 0 || ICA_RESERVE(files->items, files->capacity, files->n_items + n);
     for (size_t i = 0; i < n && ok; i++) {
-        char *path = ica_path_below(folder, entries.names[i]);
+        char *path = ica_text_copy(entries.names[i]);
         files->items[files->n_items++] = (struct ica_folder_file){.path = path};
         ok = path != NULL;
     }
@@ -51,54 +54,28 @@ static bool add_files(struct ica_folder_files *files, const char *folder)
     return ok;
 }
 
-/* Add the same folder of the other parts of a Takeout export. Their paths differ in one name, as in
- * "Takeout 2/X" or "takeout-002/Takeout/X". `folder` is absolute, and ends with a slash. */
-static bool add_other_parts(struct ica_folder_files *files, const char *folder)
-{
-    const char *below = ica_takeout_path_below(folder);
-    const char *rest = below;
-    bool ok = true;
-    for (int level = 0; level < 2 && below && rest > folder + 1 && ok; level++) {
-        const char *name = (const char *)memrchr(folder, '/', (size_t)(rest - 1 - folder)) + 1;
-        struct ica_folder_entries entries = {0};
-        char path[PATH_MAX];
-        int parent = snprintf(path, sizeof path, "%.*s", (int)(name - folder), folder);
-        size_t n = ica_folder_entries_read(&entries, path, NULL, 0, NULL) ? 0 : entries.n;
-        for (size_t i = 0; i < n && ok; i++) {
-            int length =
-                snprintf(path, sizeof path, "%.*s%s/%s", parent, folder, entries.names[i], rest);
-            const char *other = length < PATH_MAX ? ica_takeout_path_below(path) : NULL;
-            ok = !other || strcmp(other, below) != 0 || strcmp(path, folder) == 0 ||
-                 add_files(files, path);
-        }
-        ica_folder_entries_clear(&entries);
-        rest = name;
-    }
-    return ok;
-}
-
 /* The photos share one folder. */
 static enum ica_status read_folder(const struct ica_fact_readers *readers,
                                    const struct photo photos[], size_t n, struct ica_error *err)
 {
-    char path[PATH_MAX + NAME_MAX + 2];
+    char path[PATH_MAX + 1];
     char real[PATH_MAX];
     (void)snprintf(path, sizeof path, "%.*s.", (int)photos->name, photos->path);
     if (!realpath(path, real)) {
         return ICA_OK;
     }
-    size_t length = (size_t)snprintf(path, sizeof path, "%s%s", real, real[1] ? "/" : "");
-    struct ica_image_folder folder = {.read = read_file};
+    struct ica_image_folder folder = {
+        .path = real, .list_other_parts = ica_takeout_list_other_parts, .read = read_file};
     struct ica_folder_files files = {0};
     struct ica_fact_files index = {0};
-    enum ica_status status =
-        add_files(&files, path) && add_other_parts(&files, path)
-            ? ica_fact_files_index(&index, &folder, &files, readers->takeout, err)
-            : ica_error_nomem(err, "the list of files");
+    enum ica_status status = add_files(&files, real) ? ica_fact_files_index(&index, &folder, &files,
+                                                                            readers->takeout, err)
+                                                     : ica_error_nomem(err, "the list of files");
     for (size_t i = 0; i < n && !status; i++) {
-        (void)snprintf(path + length, sizeof path - length, "%s", photos[i].path + photos[i].name);
-        const struct ica_photo_files found = ica_fact_files_of(&index, path);
-        ica_outside_facts_read(readers, &folder, path + length, &found, &photos[i].image->info,
+        const char *name = photos[i].path + photos[i].name;
+        struct ica_photo_files found = ica_fact_files_of(&index, name);
+        found.is_json_foreign = false; /* a run shows its user only what they can read anyway */
+        ica_outside_facts_read(readers, &folder, name, &found, &photos[i].image->info,
                                &photos[i].image->notes);
     }
     ica_fact_files_clear(&index);

@@ -65,6 +65,13 @@ struct ica_image_folder {
     enum ica_status (*list)(struct ica_image_folder *self, const struct ica_monitor *monitor,
                             struct ica_folder_files *out, struct ica_error *err);
 
+    /* For each folder of `files` that is in a Google Takeout export, append the JSON files of the
+     * same folder in the parts that `files` lacks. They are not sorted, and their paths are
+     * absolute. ICA_ENOMEM. May be NULL. */
+    enum ica_status (*list_other_parts)(struct ica_image_folder *self,
+                                        const struct ica_folder_files *files,
+                                        struct ica_folder_files *out, struct ica_error *err);
+
     /* Append the content of the file at `path`, or at most its first `max_bytes` bytes if that is
      * not 0. ICA_ENOTFOUND, ICA_EDENIED, ICA_EIO, ICA_ETOOLARGE, ICA_ENOMEM. */
     enum ica_status (*read)(struct ica_image_folder *self, const char *path, size_t max_bytes,

@@ -31,7 +31,7 @@ static enum ica_status read_file(struct ica_image_folder *self, const char *path
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
     const uint8_t *end = size ? memchr(data, '\n', size) : NULL;
-    if (!end || end - data > MAX_NAME) {
+    if (!end || end - data > MAX_NAME || *data == '/') { /* a listing has relative paths */
         return 0;
     }
     char name[MAX_NAME + 1] = "";

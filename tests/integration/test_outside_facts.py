@@ -221,20 +221,32 @@ class LockedAndBinned(CollectionTest):
             self.write((f"{one}/{name}", encode(draw(name))) for name in [*private, "Album/dated.png", "Album/plain.png"])
             self.write([(f"{two}/Lukittu/split.png.json", locked), (f"{two}/Lukittu/metadata.json", b'{"title": "Lukittu"}'),
                         (f"{two}/Album/IMG_1.png.supplemental-metadata.json", locked), (f"{two}/Album/dated.png.json", public)])
-            self.assertIn("hid 5 photos", self.run_command("add", self.photos).stderr)
-            reports = [self.command("show", "photos", "-f", "json")]
-            for folder in self.photos, self.photos / first:
+            for folder in self.photos, self.photos / first, self.photos / one:
+                self.assertIn("hid 5 photos", self.run_command("add", folder, "--name", "photos").stderr)
                 done = subprocess.run([support.PROGRAM, "cluster", folder, "-r", "-f", "json", *support.SMALL_MODEL],
                                       capture_output=True, text=True, check=True)
                 self.assertIn("skipped 5 photos", done.stderr)
-                reports.append(done.stdout)
-            for report in reports:
-                self.assertEqual({name: facts[1] for name, facts in facts_of(report).items()}, {"dated.png": 46.5, "plain.png": None})
-            found = subprocess.check_output([support.PROGRAM, "search", "--image", self.photos / one / "Album/dated.png", self.photos, "-r",
-                                             "-f", "paths", "--index", self.folder / "index.db", *support.SMALL_MODEL[:4]], text=True)
-            self.assertLessEqual({pathlib.Path(path).name for path in found.splitlines()}, {"dated.png", "plain.png"})
-            self.command("remove", "photos")
+                for report in done.stdout, self.command("show", "photos", "-f", "json"):
+                    self.assertEqual({name: facts[1] for name, facts in facts_of(report).items()}, {"dated.png": 46.5, "plain.png": None})
+                self.assertLessEqual(self.search_like(self.photos / one / "Album/dated.png", folder), {"dated.png", "plain.png"})
+                self.command("remove", "photos")
             shutil.rmtree(self.photos)
+
+    def search_like(self, image, folder):
+        found = subprocess.check_output([support.PROGRAM, "search", "--image", image, folder, "-r", "-q", "-f", "paths",
+                                         "--index", self.folder / "index.db", *support.SMALL_MODEL[:4]], text=True)
+        return {pathlib.Path(path).name for path in found.splitlines()}
+
+    def test_a_part_that_arrives_later_hides_them_and_another_users_export_tells_nothing_else(self):
+        part = self.photos / "anna/Takeout"
+        self.write((f"anna/Takeout/Album/{name}", encode(draw(name))) for name in ("locked.png", "dated.png"))
+        self.command("add", part, "--name", "photos")
+        self.assertIn("locked.png", self.search_like(part / "Album/dated.png", part))
+        self.write([("anna/Takeout 2/Album/locked.png.json", b'{"inLockedFolder": true}'), ("ben/Takeout/Album/dated.png.json", takeout(""))])
+        self.assertIn("hid 1 photo", self.run_command("update", "photos").stderr)
+        self.assertNotIn("locked.png", self.search_like(part / "Album/dated.png", part))
+        shown = facts_of(self.command("show", "photos", "-f", "json"))
+        self.assertEqual({name: facts[1] for name, facts in shown.items()}, {"dated.png": None})
 
     def test_one_binned_photo_hides_no_folder_of_ones_own(self):
         self.write([("2023/binned.png", encode(draw(1))), ("2023/binned.png.json", b'{"trashed": true}')])

@@ -9,6 +9,7 @@
 #include <string.h>
 #include <strings.h>
 
+#include "base/file_io.h"
 #include "base/memory.h"
 #include "base/order.h"
 #include "base/sha256.h"
@@ -31,7 +32,8 @@ static bool has_suffix(const char *path, const char *suffix)
 
 struct ica_fact_file {
     const struct ica_folder_file *file;
-    const char *key; /* its path, or the end of it that the parts of a Takeout export share */
+    char *path;      /* absolute; owned */
+    const char *key; /* that path, or the end of it that the parts of a Takeout export share */
     size_t name;     /* where the file's name begins in `key` */
     /* What Takeout's files say of the photos in its folder, which spans all parts. */
     enum { NOTHING_SAID, ALL_PRIVATE, SOME_PUBLIC } folder;
@@ -60,7 +62,12 @@ static int by_key(const void *a, const void *b)
     const struct ica_fact_file *x = a;
     const struct ica_fact_file *y = b;
     int order = compare_keys(x, y);
-    return order ? order : strcmp(x->file->path, y->file->path);
+    return order ? order : strcmp(x->path, y->path);
+}
+
+static bool is_in_other_part(const struct ica_folder_file *file)
+{
+    return file->path[0] == '/';
 }
 
 /* Read the file into `content`, which the caller clears. */
@@ -68,7 +75,11 @@ static bool read_file(struct ica_image_folder *folder, const struct ica_folder_f
                       size_t max_bytes, struct ica_buffer *content)
 {
     ica_buffer_init(content, max_bytes);
-    return file && !ica_image_folder_read(folder, file->path, 0, content, NULL);
+    if (!file) {
+        return false;
+    }
+    return is_in_other_part(file) ? !ica_file_read(file->path, content, NULL)
+                                  : !ica_image_folder_read(folder, file->path, 0, content, NULL);
 }
 
 static bool read_json(ica_takeout_read *takeout, struct ica_image_folder *folder,
@@ -81,11 +92,6 @@ static bool read_json(ica_takeout_read *takeout, struct ica_image_folder *folder
     return is_read;
 }
 
-static bool is_in_takeout(const struct ica_fact_files *index, const char *path)
-{
-    return index->is_in_takeout || ica_takeout_path_below(path);
-}
-
 /* Elsewhere, one binned photo that was copied with its JSON file would hide a whole folder. */
 static void judge_folders(const struct ica_fact_files *index, struct ica_image_folder *folder,
                           ica_takeout_read *takeout)
@@ -93,10 +99,10 @@ static void judge_folders(const struct ica_fact_files *index, struct ica_image_f
     struct ica_fact_file *items = index->items;
     for (size_t first = 0, end = 0; first < index->n; first = end) {
         for (; end < index->n && compare_folders(&items[first], &items[end]) == 0; end++) {
-            const char *path = items[end].file->path;
+            const char *path = items[end].path;
             struct ica_takeout_facts facts;
             if (items[first].folder != SOME_PUBLIC && has_suffix(path, ".json") &&
-                (is_in_takeout(index, path) || ica_takeout_folder_sounds_private(path)) &&
+                (ica_takeout_path_below(path) || ica_takeout_folder_sounds_private(path)) &&
                 read_json(takeout, folder, items[end].file, &facts)) {
                 items[first].folder = facts.traits & ICA_TRAIT_PRIVATE ? ALL_PRIVATE : SOME_PUBLIC;
             }
@@ -104,26 +110,45 @@ static void judge_folders(const struct ica_fact_files *index, struct ica_image_f
     }
 }
 
+/* Add those of `files` that may hold facts. False when out of memory. */
+static bool add_files(struct ica_fact_files *index, const char *root,
+                      const struct ica_folder_files *files)
+{
+    for (size_t i = 0; i < files->n_items; i++) {
+        const char *name = files->items[i].path;
+        bool is_json = has_suffix(name, ".json");
+        if (is_json || has_suffix(name, ".xmp") || has_suffix(name, ".thm") ||
+            has_suffix(name, ".moi")) {
+            char *path = NULL;
+            if (asprintf(&path, "%s%s", root, name) < 0) {
+                return false;
+            }
+            struct ica_fact_file *item = &index->items[index->n++];
+            *item = place_of(path);
+            item->path = path;
+            item->file = &files->items[i];
+            index->has_json |= is_json;
+        }
+    }
+    return true;
+}
+
 enum ica_status ica_fact_files_index(struct ica_fact_files *index, struct ica_image_folder *folder,
                                      const struct ica_folder_files *files,
                                      ica_takeout_read *takeout, struct ica_error *err)
 {
-    char root[PATH_MAX + 1];
-    (void)snprintf(root, sizeof root, "%s/", folder->path ? folder->path : "");
-    index->is_in_takeout = ica_takeout_path_below(root) != NULL;
-    index->items = ica_array_new(files->n_items, sizeof *index->items);
-    if (!index->items) {
-        return ica_error_nomem(err, "the list of sidecars");
+    enum ica_status status = takeout && folder->list_other_parts
+                                 ? folder->list_other_parts(folder, files, &index->other_parts, err)
+                                 : ICA_OK;
+    if (status) {
+        return status;
     }
-    for (size_t i = 0; i < files->n_items; i++) {
-        const char *path = files->items[i].path;
-        bool is_json = has_suffix(path, ".json");
-        if (is_json || has_suffix(path, ".xmp") || has_suffix(path, ".thm") ||
-            has_suffix(path, ".moi")) {
-            index->items[index->n] = place_of(path);
-            index->items[index->n++].file = &files->items[i];
-            index->has_json |= is_json;
-        }
+    bool is_top = !folder->path || strcmp(folder->path, "/") == 0;
+    index->root = ica_file_path(is_top ? "" : folder->path, "");
+    index->items = ica_array_new(files->n_items + index->other_parts.n_items, sizeof *index->items);
+    if (!index->root || !index->items || !add_files(index, index->root, files) ||
+        !add_files(index, "", &index->other_parts)) {
+        return ica_error_nomem(err, "the list of sidecars");
     }
     qsort(index->items, index->n, sizeof *index->items, by_key);
     judge_folders(index, folder, takeout);
@@ -145,21 +170,34 @@ static const void *find(const void *files, const char *path, size_t exact)
     const struct ica_fact_files *index = files;
     const struct ica_fact_file wanted = place_of(path);
     const size_t part = (size_t)(wanted.key - path);
-    const struct ica_folder_file *found = NULL;
+    const struct ica_fact_file *found = NULL;
     size_t i = 0;
     ICA_LOWER_BOUND(i, index->n, k, compare_keys(&index->items[k], &wanted) < 0);
     for (; i < index->n && compare_keys(&index->items[i], &wanted) == 0; i++) {
-        const struct ica_folder_file *file = index->items[i].file;
-        if (strncmp(file->path, path, exact) == 0) {
-            return file;
+        const struct ica_fact_file *item = &index->items[i];
+        if (strncmp(item->path, path, exact) == 0) {
+            return item->file;
         }
         if (part > 0 && has_suffix(path, ".json") &&
-            strncmp(index->items[i].key, wanted.key, exact - part) == 0 &&
-            (!found || common_length(file->path, path) > common_length(found->path, path))) {
-            found = file;
+            strncmp(item->key, wanted.key, exact - part) == 0 &&
+            (!found || common_length(item->path, path) > common_length(found->path, path))) {
+            found = item;
         }
     }
-    return found;
+    return found ? found->file : NULL;
+}
+
+/* Whether the way from the folder to the file turns off into one that is not named like a part:
+ * from "anna/Takeout" to "ben/Takeout", but not to "anna/Takeout 2". */
+static bool is_foreign(const struct ica_fact_files *index, const struct ica_folder_file *file)
+{
+    if (!file || !is_in_other_part(file)) {
+        return false;
+    }
+    const char *slash = memrchr(file->path, '/', common_length(file->path, index->root));
+    char name[NAME_MAX + sizeof "/"];
+    (void)snprintf(name, sizeof name, "%.*s/", (int)strcspn(slash + 1, "/"), slash + 1);
+    return !ica_takeout_path_below(name);
 }
 
 static bool is_among_private(const struct ica_fact_files *index, const char *path)
@@ -171,7 +209,7 @@ static bool is_among_private(const struct ica_fact_files *index, const char *pat
         index->items[i].folder != NOTHING_SAID) {
         return index->items[i].folder == ALL_PRIVATE;
     }
-    return is_in_takeout(index, path) && ica_takeout_folder_sounds_private(path);
+    return ica_takeout_path_below(path) && ica_takeout_folder_sounds_private(path);
 }
 
 /* The file that has `suffix` after the first `kept` bytes of `path`. */
@@ -183,10 +221,11 @@ static const void *find_with(const struct ica_fact_files *index, const char *pat
     return find(index, wanted, stem);
 }
 
-struct ica_photo_files ica_fact_files_of(const struct ica_fact_files *index, const char *path)
+struct ica_photo_files ica_fact_files_of(const struct ica_fact_files *index, const char *relative)
 {
+    char path[PATH_MAX];
+    size_t length = (size_t)snprintf(path, sizeof path, "%s%s", index->root, relative);
     struct ica_photo_files found = {.is_among_private = is_among_private(index, path)};
-    size_t length = strlen(path);
     if (index->n == 0 || length >= PATH_MAX) {
         return found;
     }
@@ -202,13 +241,19 @@ struct ica_photo_files ica_fact_files_of(const struct ica_fact_files *index, con
             ica_takeout_find_json((struct ica_file_lookup){find, index}, path);
         found.json = json.file;
         found.title_bytes = json.title_bytes;
+        found.is_json_foreign = is_foreign(index, found.json);
     }
     return found;
 }
 
 void ica_fact_files_clear(struct ica_fact_files *index)
 {
+    for (size_t i = 0; i < index->n; i++) {
+        free(index->items[i].path);
+    }
     free(index->items);
+    free(index->root);
+    ica_folder_files_clear(&index->other_parts);
     *index = (struct ica_fact_files){0};
 }
 
@@ -250,10 +295,11 @@ void ica_outside_facts_read(const struct ica_fact_readers *readers, struct ica_i
     }
     ica_buffer_clear(&content);
     ica_photo_take_name_date(info, path);
-    if (read_json(readers->takeout, folder, files->json, &facts) &&
-        ica_takeout_title_fits(facts.file_name, path, files->title_bytes)) {
+    bool has_json = read_json(readers->takeout, folder, files->json, &facts) &&
+                    ica_takeout_title_fits(facts.file_name, path, files->title_bytes);
+    if (has_json && !files->is_json_foreign) {
         apply_takeout(&facts, info, notes);
-    } else if (files->is_among_private) {
+    } else if (has_json ? facts.traits & ICA_TRAIT_PRIVATE : files->is_among_private) {
         info->facts.traits |= ICA_TRAIT_PRIVATE;
     }
     for (size_t i = 0; i < ICA_ARRAY_LEN(files->xmp) && readers->sidecar; i++) {

@@ -15,12 +15,14 @@
  * Finds the files beside a photo that hold facts about it: XMP sidecars, Takeout's JSON, and a
  * camcorder's THM and MOI files. Takeout's JSON may also be in another part of the export. */
 
-/* Those files of a listing, from which it borrows. Starts all zero. */
+/* Those files of a listing, from which it borrows, and of the parts beside its folder. Starts all
+ * zero. */
 struct ica_fact_files {
     struct ica_fact_file *items; /* owned */
     size_t n;
     bool has_json;
-    bool is_in_takeout; /* the listed folder itself is */
+    char *root;                          /* owned: the folder's path, with a final slash */
+    struct ica_folder_files other_parts; /* owned */
 };
 
 /* The sidecars of one photo; NULL where there is none. */
@@ -30,6 +32,8 @@ struct ica_photo_files {
     const struct ica_folder_file *camcorder; /* a video's THM or MOI file */
     size_t title_bytes;                      /* for ica_takeout_title_fits() */
     bool is_among_private; /* it counts as private unless its JSON file says otherwise */
+    /* The JSON file may be of another user's export, so it only tells if the photo is private. */
+    bool is_json_foreign;
 };
 
 /* `files` is the listing of `folder`. `takeout`, unless it is NULL, reads some JSON files to find
@@ -39,8 +43,8 @@ enum ica_status ica_fact_files_index(struct ica_fact_files *index, struct ica_im
                                      ica_takeout_read *takeout,
                                      struct ica_error *err) ICA_MUST_CHECK;
 
-/* `path` is relative to the same folder as the listing. */
-struct ica_photo_files ica_fact_files_of(const struct ica_fact_files *index, const char *path);
+/* `relative` is a path in the listed folder. The result borrows from the index. */
+struct ica_photo_files ica_fact_files_of(const struct ica_fact_files *index, const char *relative);
 
 void ica_fact_files_clear(struct ica_fact_files *index);
 

@@ -17,6 +17,7 @@
 #include "base/text.h"
 #include "support/files/folders.h"
 #include "support/files/walk.h"
+#include "support/takeout/other_parts.h"
 
 #define MAX_FILES   ((size_t)10000000)
 #define FAT_MAGIC   0x4d44 /* linux/magic.h */
@@ -234,6 +235,7 @@ enum ica_status ica_walked_folder_open(struct ica_image_folder **out, const char
                 .excluded = options->excluded,
                 .followed = options->followed,
                 .list = list,
+                .list_other_parts = ica_takeout_list_other_parts,
                 .read = read_file,
                 .prefetch = prefetch,
                 .destroy = destroy,

@@ -28,6 +28,7 @@ struct ica_image_work {
     ica_takeout_read *takeout;    /* input; may be NULL */
     struct ica_image_task *tasks; /* owned */
     size_t n_tasks;
+    struct ica_fact_files fact_files; /* owned; the tasks borrow from it */
     /* Owned: images that have no file at their path, also those that were gone before. */
     const struct ica_collection_image **lost;
     size_t n_lost;

@@ -46,7 +46,6 @@ static int compare_paths(const void *context, size_t a, size_t b)
 struct comparison {
     struct ica_image_work *work;
     struct ica_folder_diff diff;
-    struct ica_fact_files fact_files;
 };
 
 /* Add the task unless there is nothing to do. */
@@ -81,7 +80,7 @@ static void compare_file(struct comparison *comparison, const struct ica_collect
                    (image->ctime_ns == file->ctime_ns || image->ctime_ns == 0) &&
                    (image->inode == file->inode || image->inode == 0),
         .changes_kind = image && !comparison->work->keeps_kinds && changes_kind(image, file),
-        .beside = ica_fact_files_of(&comparison->fact_files, file->path),
+        .beside = ica_fact_files_of(&comparison->work->fact_files, file->path),
     };
     bool has_xmp = task.beside.xmp[0] || task.beside.xmp[1];
     task.facts_stamp = ica_outside_facts_stamp(file->path, &task.beside,
@@ -149,13 +148,12 @@ static enum ica_status find_in_folder(struct comparison *comparison,
                                  ? ica_folder_diff_begin(&comparison->diff, err)
                                  : ica_error_nomem(err, "the list of images");
     if (!status) {
-        status = ica_fact_files_index(&comparison->fact_files, folder, files,
+        status = ica_fact_files_index(&comparison->work->fact_files, folder, files,
                                       comparison->work->takeout, err);
     }
     if (!status) {
         compare_folder(comparison, images, order);
     }
-    ica_fact_files_clear(&comparison->fact_files);
     ica_folder_diff_clear(&comparison->diff);
     free(order);
     return status;
@@ -189,5 +187,6 @@ void ica_image_work_clear(struct ica_image_work *work)
 {
     free(work->tasks);
     free(work->lost);
+    ica_fact_files_clear(&work->fact_files);
     *work = (struct ica_image_work){0};
 }
