@@ -77,7 +77,7 @@ static bool uses_thumbnail(const char *name, struct ica_decode_request request)
 static void test_good_thumbnails_are_used(void **state)
 {
     (void)state;
-    assert_true(uses_thumbnail("good", usual));
+    assert_true(uses_thumbnail("grid", usual));
     assert_true(uses_thumbnail("p3", usual));
 }
 
@@ -126,23 +126,37 @@ static void test_unfit_thumbnails_are_ignored(void **state)
     assert_false(uses_thumbnail("stale", usual));
 }
 
+/* An editor may have written these, and kept the thumbnail of the picture before the edit. */
+static void test_only_the_thumbnails_of_phones_are_trusted(void **state)
+{
+    (void)state;
+    const char *names[] = {"untiled", "x265", "grid"};
+    for (size_t i = 0; i < ICA_ARRAY_LEN(names); i++) {
+        bool is_of_phone = strcmp(names[i], "grid") == 0;
+        struct ica_decoded decoded = decode(names[i], usual);
+        assert_int_equal(decoded.is_from_preview, is_of_phone);
+        assert_int_equal(decoded.info.facts.traits, is_of_phone ? 0 : ICA_TRAIT_DOUBTFUL_PREVIEW);
+        ica_decoded_clear(&decoded);
+    }
+}
+
 static void test_requests_that_need_the_main_image(void **state)
 {
     (void)state;
     struct ica_decode_request request = usual;
     request.exact = true;
-    assert_false(uses_thumbnail("good", request));
+    assert_false(uses_thumbnail("grid", request));
     request = usual;
     request.thumbnail_side = 96;
-    assert_true(uses_thumbnail("good", request));
+    assert_true(uses_thumbnail("grid", request));
     request.thumbnail_side = 128;
-    assert_false(uses_thumbnail("good", request));
+    assert_false(uses_thumbnail("grid", request));
 }
 
 static void test_a_thumbnail_does_not_hide_a_missing_end(void **state)
 {
     (void)state;
-    struct test_file file = test_file_read("thumbnail-good.heic");
+    struct test_file file = test_file_read("thumbnail-grid.heic");
     struct ica_decode_request request = usual;
     struct ica_decoded decoded = {0};
     /* The file is intact, but its last box claims one byte more. */
@@ -164,6 +178,7 @@ int main(void)
         cmocka_unit_test(test_the_small_and_shifted_thumbnail_of_an_iphone),
         cmocka_unit_test(test_drafts_look_like_exact_pixels),
         cmocka_unit_test(test_unfit_thumbnails_are_ignored),
+        cmocka_unit_test(test_only_the_thumbnails_of_phones_are_trusted),
         cmocka_unit_test(test_requests_that_need_the_main_image),
         cmocka_unit_test(test_a_thumbnail_does_not_hide_a_missing_end),
     };

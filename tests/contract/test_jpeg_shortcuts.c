@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The JPEG codec's ways of decoding less: small scales, fewer scans, and MPF previews. */
+/* The JPEG codec's ways of decoding less: small scales and fewer scans. */
 #include "support/cmocka_all.h"
 
 #include <math.h>
@@ -27,7 +27,6 @@ struct recipe {
     unsigned noise;
     bool is_optimised;
     bool is_progressive;
-    bool is_negative;
 };
 
 struct file {
@@ -44,7 +43,7 @@ static void write_rows(struct jpeg_compress_struct *jpeg, const struct recipe *r
         for (size_t i = 0; i < (size_t)recipe->width * 3; i++) {
             size_t level = i % 3 ? i * 60 / recipe->width : y * 200 / recipe->height;
             level += recipe->noise ? test_random_below(&random, recipe->noise) : 0;
-            row[i] = (uint8_t)(recipe->is_negative ? ~level : level);
+            row[i] = (uint8_t)level;
         }
         (void)jpeg_write_scanlines(jpeg, &row, 1);
     }
@@ -269,20 +268,19 @@ static void put_be32(uint8_t *bytes, size_t value)
     }
 }
 
-/* `primary` with an MPF index, followed by `second`, which is `gap` bytes later than the index
- * says. */
-static struct file join(struct file primary, struct recipe second, uint32_t type, size_t gap)
+/* `primary` with an MPF index, followed by `second`. */
+static struct file join(struct file primary, struct recipe second, uint32_t type)
 {
     enum { INDEX = 10, SECOND_ENTRY = INDEX + 26 + 16, HEAD = SECOND_ENTRY + 16 };
     static const char head[HEAD] = "\xff\xd8\xff\xe2\0\x40MPF\0MM\0*\0\0\0\x08"
                                    "\0\x01\xb0\x02\0\x07\0\0\0\x20\0\0\0\x1a\0\0\0\0\x20\x03";
     struct file appended = encode(second);
     size_t end = HEAD + primary.size - 2;
-    struct file file = {calloc(1, end + gap + appended.size), end + gap + appended.size};
+    struct file file = {calloc(1, end + appended.size), end + appended.size};
     assert_non_null(file.bytes);
     memcpy(file.bytes, head, HEAD);
     memcpy(file.bytes + HEAD, primary.bytes + 2, primary.size - 2);
-    memcpy(file.bytes + end + gap, appended.bytes, appended.size);
+    memcpy(file.bytes + end, appended.bytes, appended.size);
     put_be32(file.bytes + SECOND_ENTRY, type);
     put_be32(file.bytes + SECOND_ENTRY + 4, appended.size);
     put_be32(file.bytes + SECOND_ENTRY + 8, end - INDEX);
@@ -290,52 +288,30 @@ static struct file join(struct file primary, struct recipe second, uint32_t type
     return file;
 }
 
-static void test_mpf_preview_is_used_only_if_it_shows_the_image(void **state)
+/* It may show the picture before an edit. */
+static void test_an_mpf_preview_is_noted_but_not_used(void **state)
 {
     (void)state;
-    static const struct {
-        uint32_t width, height, type, gap, missing;
-        bool is_negative, is_used;
-    } cases[] = {
-        {400, 300, LARGE_THUMBNAIL, .is_used = true},
-        {400, 300, STEREO_VIEW, .is_used = false},
-        {400, 300, GAIN_MAP, .is_used = false},
-        {400, 300, LARGE_THUMBNAIL, .is_negative = true}, /* shows another image */
-        {400, 300, LARGE_THUMBNAIL, .gap = 7},            /* the main image was rewritten */
-        {400, 300, LARGE_THUMBNAIL, .missing = 100},
-        {450, 300, LARGE_THUMBNAIL, .is_used = false}, /* the main image was cropped */
-        {200, 150, LARGE_THUMBNAIL, .is_used = false},
-    };
+    static const uint32_t types[] = {LARGE_THUMBNAIL, STEREO_VIEW, GAIN_MAP};
+    struct recipe preview = photo;
+    preview.width = 400;
+    preview.height = 300;
     struct file primary = encode(photo);
-    for (size_t i = 0; i < ICA_ARRAY_LEN(cases); i++) {
-        struct recipe preview = photo;
-        preview.width = cases[i].width;
-        preview.height = cases[i].height;
-        preview.is_negative = cases[i].is_negative;
-        struct file file = join(primary, preview, cases[i].type, cases[i].gap);
-        file.size -= cases[i].missing;
-        assert_int_equal(preview_width(file, 450, 200),
-                         cases[i].is_used ? preview.width : photo.width / 4);
+    for (size_t i = 0; i < ICA_ARRAY_LEN(types); i++) {
+        struct ica_image_info info;
+        struct file file = join(primary, preview, types[i]);
+        assert_int_equal(preview_width(file, 450, 200), photo.width / 4);
+        assert_int_equal(ica_jpeg_codec.read_header(file.bytes, file.size, &info, NULL), ICA_OK);
+        assert_int_equal(info.facts.traits,
+                         types[i] == LARGE_THUMBNAIL ? ICA_TRAIT_DOUBTFUL_PREVIEW : 0);
+        for (size_t bit = 48; bit < 544; bit += 9) { /* a damaged index is no error */
+            file.bytes[bit / 8] ^= (uint8_t)(1U << bit % 8);
+            assert_int_equal(ica_jpeg_codec.read_header(file.bytes, file.size, &info, NULL),
+                             ICA_OK);
+            file.bytes[bit / 8] ^= (uint8_t)(1U << bit % 8);
+        }
         free(file.bytes);
     }
-    free(primary.bytes);
-}
-
-static void test_a_damaged_mpf_index_gives_the_right_preview_or_none(void **state)
-{
-    (void)state;
-    struct recipe recipe = photo;
-    struct file primary = encode(recipe);
-    recipe.width = 400;
-    recipe.height = 300;
-    struct file file = join(primary, recipe, LARGE_THUMBNAIL, 0);
-    for (size_t bit = 48; bit < 544; bit += 9) { /* the bits of the preview index */
-        file.bytes[bit / 8] ^= (uint8_t)(1U << bit % 8);
-        uint32_t width = preview_width(file, 450, 200);
-        assert_true(width == photo.width / 4 || width == recipe.width);
-        file.bytes[bit / 8] ^= (uint8_t)(1U << bit % 8);
-    }
-    free(file.bytes);
     free(primary.bytes);
 }
 
@@ -347,8 +323,7 @@ int main(void)
         cmocka_unit_test(test_damaged_files_equal_the_library),
         cmocka_unit_test(test_a_preview_at_quarter_scale_has_the_lowest_frequencies),
         cmocka_unit_test(test_a_smaller_scale_stands_in_if_large_enough_and_intact),
-        cmocka_unit_test(test_mpf_preview_is_used_only_if_it_shows_the_image),
-        cmocka_unit_test(test_a_damaged_mpf_index_gives_the_right_preview_or_none),
+        cmocka_unit_test(test_an_mpf_preview_is_noted_but_not_used),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

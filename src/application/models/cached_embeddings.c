@@ -31,7 +31,8 @@ struct ica_feature_key ica_cached_image_key(const struct ica_embedder *embedder,
     const struct ica_crop crop = embedder->model.crop;
     uint32_t turn = image.info->facts.traits & ICA_TRAIT_TURNED ? image.info->orientation : 0;
     uint32_t changes =
-        turn | (image.info->facts.traits & (ICA_TRAIT_STRETCHED | ICA_TRAIT_TURNED_PAGE));
+        turn | (image.info->facts.traits &
+                (ICA_TRAIT_STRETCHED | ICA_TRAIT_DOUBTFUL_PREVIEW | ICA_TRAIT_TURNED_PAGE));
     const uint32_t settings[] = {image.is_exact,   changes,         crop.short_side, crop.size,
                                  crop.shared_side, crop.rule,       crop.filter,     crop.rounding,
                                  crop.padding[0],  crop.padding[1], crop.padding[2]};

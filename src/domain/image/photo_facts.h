@@ -35,6 +35,9 @@ enum ica_photo_trait {
     ICA_TRAIT_TURNED = 128,    /* its orientation is a sidecar's, which browsers do not see */
     ICA_TRAIT_STRETCHED =
         256, /* its samples use so little of their range that browsers show nothing */
+    /* It embeds a preview that is ignored, because it may show the picture before an edit. Versions
+     * up to 0.7.0 used that preview, so what they computed from it is not reused. */
+    ICA_TRAIT_DOUBTFUL_PREVIEW = 512,
     ICA_TRAIT_TURNED_PAGE = 1024, /* its text is not upright, so models see it turned */
     /* Clean-up never suggests removing a photo that has one of these. */
     ICA_PROTECTING_TRAITS = (ICA_ALL_TRAITS & ~ICA_TRAIT_VIDEO) | ICA_TRAIT_IN_LIBRARY,

@@ -142,6 +142,9 @@ static enum ica_status read_header(const uint8_t *bytes, size_t size, struct ica
     info->decode_bytes = estimate_bytes(file.image, (uint64_t)width * (uint64_t)height);
     info->is_pre_turned = ica_heif_layout(&file, file.image).orientation > ICA_ORIENTATION_UPRIGHT;
     read_exif(file.image, info);
+    if (ica_heif_has_doubtful_thumbnail(bytes, size, &file)) {
+        info->facts.traits |= ICA_TRAIT_DOUBTFUL_PREVIEW;
+    }
 out:
     ica_heif_close(&file);
     return status;

@@ -60,6 +60,10 @@ enum ica_status ica_heif_decode_tile(const struct heif_image_handle *image,
 
 /* ---- The thumbnail as a stand-in for the primary image (heif_thumbnail.c) -------------------- */
 
+/* Whether the opened `file` has a thumbnail, but is not as a phone wrote it. */
+bool ica_heif_has_doubtful_thumbnail(const uint8_t *bytes, size_t size,
+                                     const struct ica_heif_file *file);
+
 /* The codec's `decode_preview`. */
 bool ica_heif_decode_thumbnail(const uint8_t *bytes, size_t size, const struct ica_image_info *info,
                                uint32_t min_short_side, struct ica_raster_sink *sink);

@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Decodes a HEIC or AVIF thumbnail in place of the primary image, if both agree in shape,
- * orientation and colour space. Cameras store the primary image as a grid of tiles, so one tile is
- * decoded to detect a stale thumbnail. An untiled image has no part that is cheap to decode. */
+/* Decodes a HEIC's thumbnail in place of the primary image. An editor may keep the old thumbnail,
+ * and only decoding the whole image would show that. So it is used only in files as phones write
+ * them: a grid of tiles, which no desktop editor has encoded again. Both images must also agree in
+ * shape, orientation, colour space, and the content of one tile. */
 #include "adapters/codecs/heif/heif_file.h"
 
 #include <string.h>
@@ -18,46 +19,91 @@
 #define BOX_HEAD      8  /* bytes: size and type */
 #define LONG_BOX_HEAD 16 /* a size of 1 says that the real one follows, in 64 bits */
 
+/* The box "hvcC" (ISO/IEC 14496-15) repeats flags of HEVC's profile this far after its type. */
+#define HEVC_FLAGS_OFFSET  10
+#define PROGRESSIVE_SOURCE 0x80
+#define NON_PACKED         0x20
+
+struct box {
+    const uint8_t *bytes; /* NULL if there is none */
+    uint64_t size;        /* as it claims */
+    size_t available;     /* bytes from its start to the end of the file */
+};
+
 struct primary {
     const struct ica_image_info *info;
     struct ica_heif_file file;
     struct ica_heif_layout layout;
-    bool is_grid;
 };
+
+/* The first box of this type at the top level. */
+static struct box find_box(const uint8_t *bytes, size_t size, const char *type)
+{
+    while (size >= LONG_BOX_HEAD) {
+        uint64_t length = ica_big_endian(bytes, 4);
+        length = length == 1 ? ica_big_endian(bytes + BOX_HEAD, 8) : length;
+        if (memcmp(bytes + 4, type, 4) == 0) {
+            return (struct box){bytes, length, size};
+        }
+        if (length < BOX_HEAD || length > size) {
+            break;
+        }
+        bytes += length;
+        size -= length;
+    }
+    return (struct box){0};
+}
 
 /* Whether a box of image data reaches beyond the file. libheif notices that only when it decodes
  * the missing part. Other boxes do not count, because some phones append data that is not one. */
 static bool is_truncated(const uint8_t *bytes, size_t size)
 {
-    while (size >= LONG_BOX_HEAD) {
-        uint64_t length = ica_big_endian(bytes, 4);
-        length = length == 1 ? ica_big_endian(bytes + BOX_HEAD, 8) : length;
-        if (length < BOX_HEAD || length > size) {
-            return length > size && memcmp(bytes + 4, "mdat", 4) == 0;
-        }
-        bytes += length;
-        size -= length;
+    struct box data = find_box(bytes, size, "mdat");
+    while (data.size >= BOX_HEAD && data.size <= data.available) {
+        data = find_box(data.bytes + data.size, data.available - data.size, "mdat");
     }
-    return false;
+    return data.size > data.available;
 }
 
-/* False if the primary image is transparent, may have been cropped or derived by an editor, or has
- * too few tiles. */
+/* Editors write HEIC through libheif and x265, which sets PROGRESSIVE_SOURCE without NON_PACKED.
+ * The encoders in Apple's, Samsung's and Xiaomi's phones set both or neither. libheif does not tell
+ * these flags. */
+static bool is_encoded_by_phone(const uint8_t *bytes, size_t size)
+{
+    const struct box meta = find_box(bytes, size, "meta");
+    bool is_hevc = false;
+    for (size_t at = 0; meta.size <= meta.available && at + HEVC_FLAGS_OFFSET < meta.size; at++) {
+        if (memcmp(meta.bytes + at, "hvcC", 4) == 0) {
+            uint8_t flags = meta.bytes[at + HEVC_FLAGS_OFFSET];
+            if ((flags & (PROGRESSIVE_SOURCE | NON_PACKED)) == PROGRESSIVE_SOURCE) {
+                return false;
+            }
+            is_hevc = true;
+        }
+    }
+    return is_hevc;
+}
+
+bool ica_heif_has_doubtful_thumbnail(const uint8_t *bytes, size_t size,
+                                     const struct ica_heif_file *file)
+{
+    uint32_t type =
+        heif_item_get_item_type(file->context, heif_image_handle_get_item_id(file->image));
+    return heif_image_handle_get_number_of_thumbnails(file->image) > 0 &&
+           (type != heif_fourcc('g', 'r', 'i', 'd') || !is_encoded_by_phone(bytes, size));
+}
+
+/* False if the primary image is transparent, may have been cropped by an editor, or has too few
+ * tiles. */
 static bool inspect(struct primary *primary)
 {
     const struct heif_image_handle *image = primary->file.image;
     const struct heif_image_tiling *tiling = &primary->layout.tiling;
-    uint32_t type =
-        heif_item_get_item_type(primary->file.context, heif_image_handle_get_item_id(image));
     primary->layout = ica_heif_layout(&primary->file, image);
-    primary->is_grid = type == heif_fourcc('g', 'r', 'i', 'd');
     double stored = (double)tiling->image_width * tiling->image_height;
     return !heif_image_handle_has_alpha_channel(image) && stored > 0 &&
            (double)primary->info->width * primary->info->height >= MIN_UNCROPPED * stored &&
-           (primary->is_grid
-                ? (double)tiling->tile_width * tiling->tile_height * MIN_TILES <= stored
-                : type == heif_fourcc('h', 'v', 'c', '1') ||
-                      type == heif_fourcc('a', 'v', '0', '1'));
+           (double)tiling->tile_width * tiling->tile_height * MIN_TILES <= stored;
 }
 
 /* A thumbnail that names no colour space is in that of its image. The bit depth tells an SDR
@@ -142,11 +188,11 @@ bool ica_heif_decode_thumbnail(const uint8_t *bytes, size_t size, const struct i
     struct primary primary = {.info = info};
     struct heif_image_handle *thumbnail = NULL;
     if (!is_truncated(bytes, size) && !ica_heif_open(bytes, size, &primary.file, NULL) &&
-        inspect(&primary)) {
+        !ica_heif_has_doubtful_thumbnail(bytes, size, &primary.file) && inspect(&primary)) {
         thumbnail = choose(&primary, min_short_side);
     }
     bool is_good = thumbnail && !ica_heif_decode(&primary.file, thumbnail, sink, NULL) &&
-                   (!primary.is_grid || matches_tile(&primary, &sink->raster));
+                   matches_tile(&primary, &sink->raster);
     if (is_good) {
         ica_heif_read_profile(primary.file.image, sink);
     }

@@ -1,8 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Codec for JPEG (libjpeg-turbo): every colour space, baseline and progressive.
  *
- * A JPEG has up to two kinds of preview: an image that the camera appended (MPF), and the picture
- * itself at a smaller scale of the inverse DCT, which cannot be stale. */
+ * The preview of a large JPEG is the picture itself, at a smaller scale of the inverse DCT. The one
+ * that a camera appends (MPF) is never used: only decoding the picture tells whether it is stale.
+ */
 #include "adapters/codecs/jpeg/jpeg_codec.h"
 
 #include <stddef.h>
@@ -10,7 +11,6 @@
 #include <string.h>
 
 #include "adapters/codecs/jpeg/jpeg_reader.h"
-#include "domain/image/embedded_preview.h"
 #include "domain/image/tiff_block.h"
 
 /* ---- Segments ---- */
@@ -84,42 +84,29 @@ static bool find_mp_entries(struct span file, struct ica_tiff_block *index,
     return false;
 }
 
-/* Preview number `i` of those in the Multi-Picture Format's index (CIPA DC-007): the images of the
- * type "large thumbnail", and not gain maps, depth maps or other views. */
-static struct span find_mpf_preview(struct span file, unsigned i)
+/* Whether the Multi-Picture Format's index (CIPA DC-007) lists an image of the type "large
+ * thumbnail", as opposed to gain maps, depth maps and other views. */
+static bool has_mpf_preview(struct span file)
 {
     struct ica_tiff_block index;
     struct ica_tiff_entry entries;
-    if (!find_mp_entries(file, &index, &entries)) {
-        return (struct span){0};
-    }
-    size_t available =
-        file.size - (size_t)(index.bytes - file.bytes);           /* offsets count from the index */
-    for (size_t n = 1; n < entries.count / MP_ENTRY_BYTES; n++) { /* 0 is the main image */
-        size_t at = entries.value + n * MP_ENTRY_BYTES;
+    size_t n = find_mp_entries(file, &index, &entries) ? entries.count / MP_ENTRY_BYTES : 0;
+    for (size_t i = 1; i < n; i++) { /* 0 is the main image */
         uint32_t attributes;
-        uint32_t size;
-        uint32_t offset;
-        if (!ica_tiff_block_uint(&index, at, 4, &attributes) ||
-            !ica_tiff_block_uint(&index, at + 4, 4, &size) ||
-            !ica_tiff_block_uint(&index, at + 8, 4, &offset)) {
+        if (!ica_tiff_block_uint(&index, entries.value + i * MP_ENTRY_BYTES, 4, &attributes)) {
             break;
         }
-        if ((attributes & MP_KIND_MASK) == LARGE_THUMBNAIL && offset <= available &&
-            size <= available - offset && i-- == 0) {
-            return (struct span){index.bytes + offset, size};
+        if ((attributes & MP_KIND_MASK) == LARGE_THUMBNAIL) {
+            return true;
         }
     }
-    return (struct span){0};
+    return false;
 }
 
 /* ---- The codec ---- */
 
-#define BLOCK_SIDE       8
-#define MAX_HALVINGS     3
-#define MIN_PIXELS       4000000 /* smaller images decode quickly enough */
-#define MAX_MPF_PREVIEWS 3       /* cameras write one or two */
-#define CHECKED_SHARE    16 /* an MPF preview is compared with this fraction of the main image */
+#define MAX_HALVINGS 3
+#define MIN_PIXELS   4000000 /* smaller images decode quickly enough */
 
 /* Smallest preview, in percent of the side that the sink wants. The main image is cheap compared
  * with a HEIC's, so a preview must exceed the caller's minimum (ADR 3). */
@@ -128,6 +115,16 @@ static struct span find_mpf_preview(struct span file, unsigned i)
 static bool sniff(const uint8_t *bytes, size_t size)
 {
     return size >= 3 && bytes[0] == 0xff && bytes[1] == 0xd8 && bytes[2] == 0xff;
+}
+
+static enum ica_status read_header(const uint8_t *bytes, size_t size, struct ica_image_info *info,
+                                   struct ica_error *err)
+{
+    enum ica_status status = ica_jpeg_read_header(bytes, size, info, err);
+    if (!status && has_mpf_preview((struct span){bytes, size})) {
+        info->facts.traits |= ICA_TRAIT_DOUBTFUL_PREVIEW;
+    }
+    return status;
 }
 
 static void find_xmp(const uint8_t *bytes, size_t size, struct ica_buffer *packet)
@@ -146,77 +143,26 @@ static enum ica_status decode(const uint8_t *bytes, size_t size, const struct ic
     return ica_jpeg_read_pixels(bytes, size, extent, sink, err);
 }
 
-static bool read_intact(struct span image, struct ica_jpeg_extent extent,
-                        struct ica_raster_sink *sink)
-{
-    return !ica_jpeg_read_pixels(image.bytes, image.size, extent, sink, NULL) && !sink->incomplete;
-}
-
-/* Whether the decoded preview matches the top of the main image, the only part that can be decoded
- * without the rest. It then gets the main image's colour profile, unless it has its own. */
-static bool matches_main_image(struct span file, const struct ica_image_info *info,
-                               struct ica_raster_sink *preview)
-{
-    struct ica_raster_sink top;
-    ica_raster_sink_init(&top, UINT32_MAX);
-    const struct ica_image_part part = {
-        .pixels = &top.raster,
-        .image_width = (info->width + BLOCK_SIDE - 1) / BLOCK_SIDE,
-        .image_height = (info->height + BLOCK_SIDE - 1) / BLOCK_SIDE,
-        .orientation = ICA_ORIENTATION_UPRIGHT, /* both are stored the same way round */
-    };
-    const struct ica_jpeg_extent extent = {.n_rows = part.image_height / CHECKED_SHARE + 1};
-    bool matches = read_intact(file, extent, &top) && top.raster.layout == ICA_PIXELS_RGB &&
-                   preview->raster.layout == ICA_PIXELS_RGB &&
-                   ica_preview_shows(&preview->raster, &part);
-    ica_raster_sink_profile(preview, top.icc, top.icc_bytes);
-    ica_raster_sink_clear(&top);
-    return matches;
-}
-
-/* An editor that keeps the index but encodes the main image again leaves the index pointing at
- * something other than the start of an image. */
-static bool decode_mpf_preview(struct span file, const struct ica_image_info *info,
-                               struct ica_jpeg_extent extent, struct ica_raster_sink *sink)
-{
-    for (unsigned i = 0; i < MAX_MPF_PREVIEWS; i++) {
-        struct span preview = find_mpf_preview(file, i);
-        struct ica_image_info header;
-        if (sniff(preview.bytes, preview.size) &&
-            !ica_jpeg_read_header(preview.bytes, preview.size, &header, NULL) &&
-            ica_preview_fits(header.width, header.height, info, extent.short_side) &&
-            header.decode_bytes <= info->decode_bytes) { /* so it is within the limits */
-            return read_intact(preview, extent, sink) && matches_main_image(file, info, sink);
-        }
-    }
-    return false;
-}
-
 static bool decode_preview(const uint8_t *bytes, size_t size, const struct ica_image_info *info,
                            uint32_t min_short_side, struct ica_raster_sink *sink)
 {
     if ((uint64_t)info->width * info->height < MIN_PIXELS) {
         return false;
     }
-    const struct span file = {bytes, size};
     uint32_t side = (uint32_t)((uint64_t)sink->wanted_short_side * MIN_WANTED_PERCENT / 100);
     const struct ica_jpeg_extent extent = {
         .short_side = side > min_short_side ? side : min_short_side, .is_preview = true};
-    if (decode_mpf_preview(file, info, extent, sink)) {
-        return true;
-    }
-    ica_raster_sink_clear(sink);
     uint32_t wanted = ica_shrink_factor(info->width, info->height, sink->wanted_short_side);
     uint32_t allowed = ica_shrink_factor(info->width, info->height, extent.short_side);
     unsigned halvings = ica_halvings(allowed, MAX_HALVINGS);
     /* At 1/4, a preview is cheaper than the main image even at the same scale. */
     return (halvings == 2 || halvings > ica_halvings(wanted, MAX_HALVINGS)) &&
-           read_intact(file, extent, sink);
+           !ica_jpeg_read_pixels(bytes, size, extent, sink, NULL) && !sink->incomplete;
 }
 
 const struct ica_codec ica_jpeg_codec = {.name = ICA_JPEG_NAME,
                                          .sniff = sniff,
-                                         .read_header = ica_jpeg_read_header,
+                                         .read_header = read_header,
                                          .find_xmp = find_xmp,
                                          .decode = decode,
                                          .decode_preview = decode_preview};

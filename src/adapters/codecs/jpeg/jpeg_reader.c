@@ -311,8 +311,7 @@ static void read_pixels(struct session *session)
     jpeg->scale_denom = DCTSIZE;
     bool is_eighth = jpeg->scale_num == 1;
     bool is_small = is_eighth || (jpeg->scale_num == 2 && session->extent.is_preview);
-    bool is_decoded =
-        is_small && !session->extent.n_rows && ica_jpeg_decode_small(jpeg, jpeg->scale_num, sink);
+    bool is_decoded = is_small && ica_jpeg_decode_small(jpeg, jpeg->scale_num, sink);
     read_profile(session);
     if (is_decoded) {
         session->status = ica_raster_sink_end(sink, session->err);
@@ -322,14 +321,14 @@ static void read_pixels(struct session *session)
         drop_needless_scans(session);
     }
     (void)jpeg_start_decompress(jpeg);
-    uint32_t n_rows = session->extent.n_rows ? session->extent.n_rows : jpeg->output_height;
-    enum ica_status status = ica_raster_sink_begin(
-        sink, jpeg->output_width, n_rows, cmyk ? ICA_PIXELS_CMYK : ICA_PIXELS_RGB, session->err);
+    enum ica_status status =
+        ica_raster_sink_begin(sink, jpeg->output_width, jpeg->output_height,
+                              cmyk ? ICA_PIXELS_CMYK : ICA_PIXELS_RGB, session->err);
     if (status) {
         escape(session, status);
     }
     size_t row_samples = (size_t)jpeg->output_width * (size_t)jpeg->output_components;
-    while (jpeg->output_scanline < n_rows) {
+    while (jpeg->output_scanline < jpeg->output_height) {
         uint8_t *row = ica_raster_sink_next(sink);
         (void)jpeg_read_scanlines(jpeg, &row, 1);
         if (is_truncated(session)) {

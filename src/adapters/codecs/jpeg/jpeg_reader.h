@@ -11,7 +11,6 @@
 struct ica_jpeg_extent {
     /* use the smallest scale (1/8, 1/4, 1/2 or 1) that leaves this many pixels */
     uint32_t short_side;
-    uint32_t n_rows; /* scaled rows from the top, at most the image's height; 0: all */
     bool is_preview; /* the pixels may differ a little from libjpeg-turbo's */
 };
 

@@ -136,8 +136,8 @@ static void read_facts(const struct ica_flat_decoded *flat, struct ica_image_inf
     }
     ica_photo_take_place(&info->facts, facts->latitude, facts->longitude);
     info->facts.rating = facts->rating >= -1 && facts->rating <= ICA_MAX_RATING ? facts->rating : 0;
-    info->facts.traits &=
-        ICA_ALL_TRAITS | ICA_TRAIT_TURNED | ICA_TRAIT_STRETCHED | ICA_TRAIT_TURNED_PAGE;
+    info->facts.traits &= ICA_ALL_TRAITS | ICA_TRAIT_TURNED | ICA_TRAIT_STRETCHED |
+                          ICA_TRAIT_DOUBTFUL_PREVIEW | ICA_TRAIT_TURNED_PAGE;
 }
 
 static void read_info(const struct ica_flat_decoded *flat, struct ica_image_info *info)
