@@ -33,6 +33,14 @@ struct ica_index_generation {
     size_t n_failed; /* unreadable files */
 };
 
+/* What a new vector tells about the outdated entries that the file has for the folder's other
+ * models, which are those without a content hash, or of an older reading. */
+enum ica_index_verdict {
+    ICA_INDEX_UNCHECKED,
+    ICA_INDEX_CONFIRMED, /* it equals the file's old vector: they take its hash and reading */
+    ICA_INDEX_REFUTED,   /* they are removed */
+};
+
 /* A file of a generation. Paths are bytes as the file system has them, relative to the folder. */
 struct ica_index_file {
     const char *path;
@@ -50,6 +58,7 @@ struct ica_index_file {
     const struct ica_image_info *info;
     /* the caller's hash of the file name and sidecars that the metadata came from */
     int64_t facts_stamp;
+    enum ica_index_verdict verdict; /* for a write; not stored */
 };
 
 struct ica_image_index;

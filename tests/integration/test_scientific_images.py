@@ -69,19 +69,14 @@ class SixteenBits(CollectionTest):
     def test_only_their_stored_embeddings_are_renewed(self):
         self.write([("narrow.png", png(in_band(picture(1), *BANDS["CT"]))), ("wide.png", png(in_band(picture(2), 0, 257))),
                     ("plain.png", encode(picture(3)))])
-        update_index = [support.PROGRAM, "index", "update", self.photos, "--index", self.folder / "index.db", *support.SMALL_MODEL[:4]]
-        for path, as_before, update, query in (
-                (self.store / "collections.db", "UPDATE images SET facts_stamp = -1, traits = 0", lambda: self.command("update", "photos"),
-                 "SELECT path, vector FROM images JOIN vectors ON image = images.id"),
-                (self.folder / "index.db", "UPDATE files SET reading = 2", lambda: subprocess.run(update_index, check=True, capture_output=True),
-                 "SELECT path, vector FROM files JOIN vectors ON file = id")):
-            update() if self.store.exists() else self.command("add", self.photos)
-            with contextlib.closing(sqlite3.connect(path, isolation_level=None)) as database:
-                right = dict(database.execute(query))
-                database.execute(as_before)
-                database.execute("UPDATE vectors SET vector = ?", (right[b"plain.png"],))
-                update()
-                self.assertEqual(dict(database.execute(query)), {**right, b"wide.png": right[b"plain.png"]})
+        self.command("add", self.photos)
+        query = "SELECT path, vector FROM images JOIN vectors ON image = images.id"
+        with contextlib.closing(sqlite3.connect(self.store / "collections.db", isolation_level=None)) as database:
+            right = dict(database.execute(query))
+            database.execute("UPDATE images SET facts_stamp = -1, traits = 0")
+            database.execute("UPDATE vectors SET vector = ?", (right[b"plain.png"],))
+            self.command("update", "photos")
+            self.assertEqual(dict(database.execute(query)), {**right, b"wide.png": right[b"plain.png"]})
 
 
 class Masks(CollectionTest):

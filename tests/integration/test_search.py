@@ -363,10 +363,7 @@ class SearchTest(unittest.TestCase):
         self.assertEqual((self.rows(), self.vectors()), (rows, vectors))
         found = self.names(*query)  # what could not be read is read now, but for its end
         self.assertEqual(set(found), {f"old/{name}" for name in (*vectors, "cut.jpg")})
-        kept = {name for name, number in self.rows().items() if number == rows[name]}
-        self.assertEqual(kept, {"colour.jpg"})  # not the middle of a panorama, nor white on white
         renewed = self.vectors()
-        self.assertEqual(renewed["colour.jpg"], vectors["colour.jpg"])
         self.assertNotEqual(renewed["panorama.jpg"], vectors["panorama.jpg"])
         rows = self.rows()
         self.assertEqual(self.names(*query), found)
@@ -383,7 +380,21 @@ class SearchTest(unittest.TestCase):
         vectors = self.vectors()
         found = self.names("--image", SAMPLES / "mug-1.jpg", "--model", "clip-tiny", "old")
         self.assertEqual(set(found), {f"old/{name}" for name in vectors})
-        self.assertEqual(self.vectors(), vectors)
+
+    def test_only_what_came_from_a_doubtful_preview_is_embedded_again(self):
+        self.add_words_model()
+        (self.folder / "old").mkdir()
+        for name in "thumbnail-untiled.heic", "thumbnail-grid.heic", "colour.jpg":
+            shutil.copy(DATA / "images" / name, self.folder / "old")
+        query = ("--image", SAMPLES / "mug-1.jpg", "--model", "clip-tiny", "old")
+        self.names(*query)
+        right = self.vectors()
+        database = sqlite3.connect(self.folder / "data" / "image-cluster-ai" / "index.db", isolation_level=None)
+        self.addCleanup(database.close)
+        database.execute("UPDATE files SET reading = 3")
+        database.execute("UPDATE vectors SET vector = ?", (right["colour.jpg"],))
+        self.names(*query)
+        self.assertEqual(self.vectors(), {**right, "thumbnail-grid.heic": right["colour.jpg"]})
 
     def test_an_index_of_the_second_format_that_cannot_be_written(self):
         self.add_words_model()

@@ -207,7 +207,7 @@ class SearchFilters(CollectionTest):
         for path in self.photos.iterdir():
             os.utime(path, ns=(1_700_000_000 * 10**9,) * 2)
 
-    def test_stored_indexes_keep_their_vectors_and_keywords(self):
+    def test_stored_indexes_keep_their_keywords_and_hashed_vectors(self):
         self.model = support.ONNX_MODEL[:4]
         self.write_stored_photos()
         for version, before_update in ((3, []), (4, ["home.jpg"]), (5, ["home.jpg"])):
@@ -220,9 +220,10 @@ class SearchFilters(CollectionTest):
             self.assertEqual(self.in_folder("December 2025", "--no-update"), before_update)
             self.assertEqual(self.in_folder("Berlin, December 2025"), ["home.jpg"])
             self.assertEqual(self.in_folder("4 July 2024"), ["IMG-20240704-WA0001.jpg"])
-            self.assertEqual(self.vectors(), vectors)
+            if version == 5:  # without a hash, a file is embedded again
+                self.assertEqual(self.vectors(), vectors)
             with contextlib.closing(sqlite3.connect(self.index)) as database:
-                self.assertEqual(database.execute("SELECT path, notes FROM files").fetchall(), notes)
+                self.assertCountEqual(database.execute("SELECT path, notes FROM files").fetchall(), notes)
             self.assertIn("Vierecke", str(notes))
 
 

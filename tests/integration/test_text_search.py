@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
 """Text search with the default model, and its re-ranking, from the command line and in a library."""
+import contextlib
 import json
 import os
 import pathlib
@@ -244,6 +245,28 @@ class Reranking(TextSearch):
         self.run_program("index", "update", "--index", self.index, "--model", SIGLIP, self.photos)
         self.assertEqual(len(self.refined()), 65)
         self.assertLessEqual(rows.items(), self.refined().items())
+
+    def test_entries_without_a_hash_are_checked_once(self):
+        """0.6.0 stored neither hash nor change time. 0.7.0 added the change time on trust."""
+        size = max(path.stat().st_size for path in SAMPLES.glob("*.jpg"))
+
+        def put(sample):
+            (self.photos / "000.jpg").write_bytes((SAMPLES / sample).read_bytes().ljust(size, b"\0"))
+            os.utime(self.photos / "000.jpg", (1e9, 1e9))
+
+        for times in "ctime_ns = 0, inode = 0", "ctime_ns = iif(path = CAST('000.jpg' AS BLOB), :ctime, ctime_ns)":
+            put("mug-1.jpg")
+            self.search("mug", "--limit", "1")
+            rows = self.refined()
+            put("candle-1.jpg")
+            with contextlib.closing(sqlite3.connect(self.index, isolation_level=None)) as database:
+                database.execute(f"UPDATE files SET content_hash = 0, reading = 2, {times}",
+                                 {"ctime": (self.photos / "000.jpg").stat().st_ctime_ns})
+                self.assertEqual(len(self.found("--image", SAMPLES / "candle-1.jpg", "--threshold", "0.99")), 1)
+                self.assertEqual(database.execute("SELECT count(*) FROM files WHERE content_hash = 0").fetchone(), (0,))
+            del rows["000.jpg"]
+            self.search("mug", "--limit", "1")
+            self.assertLessEqual(rows.items(), self.refined().items())  # SigLIP embeds no unchanged file again
 
     def test_estimates_do_not_replace_rejected_images(self):
         self.remove_photos()

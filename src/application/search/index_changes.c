@@ -34,16 +34,14 @@ static struct ica_index_staleness find_staleness(const struct ica_index_changes 
                                                  const struct ica_index_file *known)
 {
     const struct ica_photo_files beside = ica_fact_files_of(&changes->sidecars, known->path);
-    bool lacks_facts = known->facts_stamp == ICA_NO_FACTS_STAMP;
     return (struct ica_index_staleness){
         .old_reading = known->reading == ICA_INDEX_READING ? 0 : known->reading,
-        .has_old_facts =
-            !lacks_facts && known->facts_stamp != ica_outside_facts_stamp(known->path, &beside, ""),
-        .lacks_facts = lacks_facts};
+        .has_old_facts = known->facts_stamp != ica_outside_facts_stamp(known->path, &beside, ""),
+        .lacks_hash = !known->content_hash};
 }
 
-/* An entry from before format 5 is taken on trust, since reading a whole library takes hours. So is
- * one without a hash in a read-only index, which may have been copied along with the photos. */
+/* Only its vector tells which content an entry without a hash is of, so the file is embedded once
+ * more. In a read-only index, its size and modification time have to do. */
 static void compare_file(const struct comparison *c, const struct ica_index_file *known,
                          const struct ica_folder_file *file)
 {
@@ -52,11 +50,9 @@ static void compare_file(const struct comparison *c, const struct ica_index_file
     bool has_same_mtime = file->mtime_ns == known->mtime_ns;
     bool is_untouched =
         has_same_mtime && file->ctime_ns == known->ctime_ns && file->inode == known->inode;
-    bool is_trusted =
-        is_untouched ||
-        (has_same_mtime && (known->ctime_ns == 0 || (c->is_final && !known->content_hash)));
-    if (file->failure || file->size_bytes != known->size_bytes ||
-        (!is_trusted && !known->content_hash)) {
+    bool may_be_same =
+        file->size_bytes == known->size_bytes && (known->content_hash || has_same_mtime);
+    if (file->failure || !may_be_same) {
         return;
     }
     if (!known->reason) {
@@ -65,7 +61,7 @@ static void compare_file(const struct comparison *c, const struct ica_index_file
     }
     bool is_current = known->reason ? is_untouched && known->reading == ica_reading_of_failures()
                                     : !ica_index_is_stale(changes->stale[i]);
-    changes->expected[i] = is_trusted ? 0 : known->content_hash;
+    changes->expected[i] = is_untouched ? 0 : known->content_hash;
     changes->is_kept[i] = c->is_final || is_current;
     changes->n_kept += changes->is_kept[i];
 }

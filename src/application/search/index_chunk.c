@@ -11,6 +11,7 @@
 
 struct chunk {
     const struct ica_index_update *update;
+    int64_t generation;
     struct ica_index_summary *summary;
     struct ica_error *model_failure;
     size_t dim;
@@ -64,17 +65,13 @@ static void add_facts(struct chunk *chunk, const struct ica_chunk_file *file,
 /* Bring a stale entry up to date without embedding the file again. False if that cannot be done. */
 static bool refresh_entry(struct chunk *chunk, const struct ica_chunk_file *file)
 {
-    const struct ica_photo_files *beside = &file->beside;
     const char *path = file->file->path;
     struct ica_decoded decoded = {0};
-    /* A sidecar's keywords are merged with the file's own, which are not in its header. */
-    bool tries_header =
-        file->stale.lacks_facts && !beside->json && !beside->xmp[0] && !beside->xmp[1];
-    bool needs_facts = file->stale.lacks_facts || file->stale.has_old_facts;
+    bool needs_facts = file->stale.has_old_facts;
     int reading = file->stale.old_reading;
-    bool is_refreshed =
-        (!reading || ica_old_vector_holds(chunk->update, path, reading)) &&
-        (!needs_facts || ica_index_read_facts(chunk->update, path, tries_header, &decoded));
+    bool is_refreshed = !file->stale.lacks_hash &&
+                        (!reading || ica_old_vector_holds(chunk->update, path, reading)) &&
+                        (!needs_facts || ica_index_read_facts(chunk->update, path, &decoded));
     if (is_refreshed) {
         add_entry(chunk, file->file, NULL, NULL);
         chunk->summary->n_kept++;
@@ -123,10 +120,16 @@ static enum ica_status add_image(struct chunk *chunk, const struct ica_chunk_fil
     }
     ica_unit_length(features->numbers, chunk->dim, unit);
     add_entry(chunk, file->file, NULL, unit);
-    chunk->entries[chunk->n_entries - 1].content_hash = ica_sha256_prefix(features->sha256);
+    struct ica_index_file *entry = &chunk->entries[chunk->n_entries - 1];
+    entry->content_hash = ica_sha256_prefix(features->sha256);
+    /* This spares a slower model from embedding the file again too. */
+    enum ica_status status = ica_index_is_stale(file->stale)
+                                 ? ica_old_vector_judge(chunk->update, chunk->generation,
+                                                        entry->path, unit, &entry->verdict, err)
+                                 : ICA_OK;
     add_facts(chunk, file, &features->info, notes);
     chunk->summary->n_embedded++;
-    return ICA_OK;
+    return status;
 }
 
 static enum ica_status take_result(void *context, const struct ica_batch_result *result,
@@ -182,6 +185,7 @@ enum ica_status ica_index_chunk_run(const struct ica_index_update *update, int64
         return ica_error_nomem(err, "a batch of images");
     }
     chunk->update = update;
+    chunk->generation = generation;
     chunk->summary = summary;
     chunk->model_failure = model_failure;
     chunk->dim = dim;

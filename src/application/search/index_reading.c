@@ -4,12 +4,13 @@
 
 #include <stdint.h>
 
-#include "application/media/media_file.h"
-#include "base/word_list.h"
 #include "domain/image/format.h"
-#include "domain/image/multi_crop.h"
+#include "domain/vectors/dot.h"
 
 #define HEAD_BYTES ((size_t)256 << 10) /* enough for the header of most files */
+#define READING_WITH_PREVIEWS                                                                      \
+    3                        /* it differs from the current one only by the previews that it used */
+#define MIN_SAME_COSINE 0.98 /* allows for another precision, processor or way of resizing */
 
 /* FNV-1a, isthe.com/chongo/tech/comp/fnv */
 static uint32_t add_to_hash(uint32_t hash, const char *text)
@@ -27,12 +28,6 @@ int ica_reading_of_failures(void)
         hash = format->use == ICA_FORMAT_READ ? add_to_hash(hash, format->suffixes) : hash;
     }
     return (int)(hash >> 1);
-}
-
-/* Whether this format decodes as in older releases. In the others, some images now differ. */
-static bool is_read_as_before(const char *format)
-{
-    return ica_word_is_listed(format, "jpeg heic avif");
 }
 
 /* Replace `out` by what the first `max_bytes` bytes of the file give, or all of it if that is 0. */
@@ -68,30 +63,41 @@ static bool read_header(const struct ica_index_update *update, const char *path,
 }
 
 bool ica_index_read_facts(const struct ica_index_update *update, const char *path,
-                          bool tries_header, struct ica_decoded *out)
+                          struct ica_decoded *out)
 {
-    return (tries_header && decode(update, path, HEAD_BYTES, true, out) && *out->info.taken_at) ||
-           decode(update, path, 0, false, out);
-}
-
-static bool is_stretched(const struct ica_index_update *update, const char *path)
-{
-    const struct ica_format *format = ica_format_by_suffix(path);
-    struct ica_media_file media = ica_media_empty(update->folder->max_file_bytes);
-    bool is_narrow = (!format || ica_format_may_be_stretched(format->name)) &&
-                     !ica_media_read_in(update->folder, path, &media, NULL) &&
-                     ica_media_is_stretched(update->engine, &media);
-    ica_media_clear(&media);
-    return is_narrow;
+    return decode(update, path, 0, false, out);
 }
 
 bool ica_old_vector_holds(const struct ica_index_update *update, const char *path, int reading)
 {
-    if (reading == 2) {
-        return !is_stretched(update, path);
-    }
     struct ica_image_info info;
-    return (read_header(update, path, HEAD_BYTES, &info) || read_header(update, path, 0, &info)) &&
-           is_read_as_before(info.format) &&
-           ica_picture_squares(update->engine->embedder->model.crop, info.width, info.height) == 1;
+    return reading == READING_WITH_PREVIEWS &&
+           (read_header(update, path, HEAD_BYTES, &info) || read_header(update, path, 0, &info)) &&
+           !(info.facts.traits & ICA_TRAIT_DOUBTFUL_PREVIEW);
+}
+
+struct judgement {
+    const float *vector;
+    size_t dim;
+    enum ica_index_verdict verdict;
+};
+
+static enum ica_status judge(void *context, const struct ica_index_file *old, struct ica_error *err)
+{
+    struct judgement *judgement = context;
+    (void)err;
+    bool is_same = ica_dot(old->vector, judgement->vector, judgement->dim) >= MIN_SAME_COSINE;
+    judgement->verdict = is_same ? ICA_INDEX_CONFIRMED : ICA_INDEX_REFUTED;
+    return ICA_OK;
+}
+
+enum ica_status ica_old_vector_judge(const struct ica_index_update *update, int64_t generation,
+                                     const char *path, const float vector[],
+                                     enum ica_index_verdict *out, struct ica_error *err)
+{
+    struct judgement judgement = {vector, update->engine->embedder->model.dim, ICA_INDEX_UNCHECKED};
+    enum ica_status status =
+        ica_image_index_vectors(update->index, generation, path, judge, &judgement, err);
+    *out = judgement.verdict;
+    return status;
 }

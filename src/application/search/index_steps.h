@@ -19,14 +19,14 @@
 /* What is out of date about a file that has not changed, and has a vector. */
 struct ica_index_staleness {
     int old_reading;    /* the older preprocessing that gave its vector; else 0 */
-    bool has_old_times; /* it was touched, or its change time and inode are not stored yet */
+    bool has_old_times; /* it was touched */
     bool has_old_facts; /* its sidecars have changed */
-    bool lacks_facts;   /* indexed by a version that stored no dates or positions */
+    bool lacks_hash;    /* indexed before format 5, so it may have changed after all */
 };
 
 static inline bool ica_index_is_stale(struct ica_index_staleness stale)
 {
-    return stale.old_reading || stale.has_old_times || stale.has_old_facts || stale.lacks_facts;
+    return stale.old_reading || stale.has_old_times || stale.has_old_facts || stale.lacks_hash;
 }
 
 /* Starts all zero. */
@@ -66,22 +66,29 @@ void ica_index_changes_clear(struct ica_index_changes *changes);
 /* The current preprocessing version. Increase it when a release changes the embeddings of some
  * files, and make ica_old_vector_holds() identify the unaffected ones. 1: centre crop. 2:
  * multi-crop for elongated images; white artwork on a dark background; fixes for GIF, BMP, TIFF and
- * raw photos. 3: a narrow range of 16-bit samples is stretched. */
-#define ICA_INDEX_READING 3
+ * raw photos. 3: a narrow range of 16-bit samples is stretched. 4: a preview that may be older than
+ * an edit is ignored. */
+#define ICA_INDEX_READING 4
 
 /* The version stored for unreadable files and non-images. It changes with the program's version,
  * libheif's, the formats and the helpers, since any of these may make a file readable. */
 int ica_reading_of_failures(void);
 
 /* Read the date, position and notes of a file whose vector stays, into the all-zero `out`, which
- * the caller clears. If `tries_header` and the header has a date, nothing else is read, and there
- * are no notes. False if the file cannot be decoded. */
+ * the caller clears. False if the file cannot be decoded. */
 bool ica_index_read_facts(const struct ica_index_update *update, const char *path,
-                          bool tries_header, struct ica_decoded *out);
+                          struct ica_decoded *out);
 
 /* Whether the current preprocessing would reproduce the embedding that an older `reading` gave the
  * file at `path`. */
 bool ica_old_vector_holds(const struct ica_index_update *update, const char *path, int reading);
+
+/* Compare the file's new `vector` with the one that the generation has for it. Fails like the
+ * index. */
+enum ica_status ica_old_vector_judge(const struct ica_index_update *update, int64_t generation,
+                                     const char *path, const float vector[],
+                                     enum ica_index_verdict *out,
+                                     struct ica_error *err) ICA_MUST_CHECK;
 
 /* ---- Chunks (index_chunk.c) ----
  * Indexes a chunk of a folder's files: embedded together, written in one transaction. */

@@ -280,7 +280,6 @@ static enum ica_status vectors(struct ica_image_index *self, int64_t generation,
 
 #define OF_FILE " WHERE generation = ?1 AND path = ?2"
 
-/* Notes from before there were facts stay unless there are new ones: a header has none. */
 static enum ica_status put_facts(const struct ica_database *database, int64_t generation,
                                  const struct ica_index_file *file, struct ica_error *err)
 {
@@ -288,7 +287,7 @@ static enum ica_status put_facts(const struct ica_database *database, int64_t ge
     const struct ica_value null = {0};
     bool has_date = *file->info->taken_at != 0;
     const struct ica_sql sql = {
-        "UPDATE files SET notes = coalesce(?3, iif(facts_stamp IS NULL, notes, NULL)),"
+        "UPDATE files SET notes = ?3,"
         "  taken_at = ?4, date_kind = ?5, latitude = ?6, longitude = ?7, facts_stamp = ?8" OF_FILE,
         {ICA_AS_INT(generation), ICA_AS_BYTES(file->path), ICA_AS_TEXT(file->notes),
          has_date ? ICA_AS_TEXT(file->info->taken_at) : null,
@@ -296,6 +295,26 @@ static enum ica_status put_facts(const struct ica_database *database, int64_t ge
          facts->has_place ? ICA_AS_DOUBLE(facts->latitude) : null,
          facts->has_place ? ICA_AS_DOUBLE(facts->longitude) : null, ICA_AS_INT(file->facts_stamp)}};
     return ica_sql_execute(database, &sql, err);
+}
+
+#define OUTDATED_SIBLINGS                                                                          \
+    " WHERE path = ?2 AND reason IS NULL AND (content_hash = 0 OR reading < ?3)"                   \
+    " AND generation IN (SELECT id FROM generations"                                               \
+    "  WHERE folder = (SELECT folder FROM generations WHERE id = ?1))"
+
+static enum ica_status put_verdict(const struct ica_database *database, int64_t generation,
+                                   const struct ica_index_file *file, struct ica_error *err)
+{
+    const struct ica_sql confirmation = {
+        "UPDATE files SET reading = ?3, content_hash = ?4" OUTDATED_SIBLINGS
+        " AND (content_hash = ?4 OR (content_hash = 0 AND size = ?5 AND mtime_ns = ?6))",
+        {ICA_AS_INT(generation), ICA_AS_BYTES(file->path), ICA_AS_INT(file->reading),
+         ICA_AS_INT(file->content_hash), ICA_AS_INT(file->size_bytes), ICA_AS_INT(file->mtime_ns)}};
+    const struct ica_sql removal = {
+        "DELETE FROM files" OUTDATED_SIBLINGS,
+        {ICA_AS_INT(generation), ICA_AS_BYTES(file->path), ICA_AS_INT(file->reading)}};
+    return ica_sql_execute(database,
+                           file->verdict == ICA_INDEX_CONFIRMED ? &confirmation : &removal, err);
 }
 
 static enum ica_status put(const struct ica_database *database, int64_t generation,
@@ -321,6 +340,9 @@ static enum ica_status put(const struct ica_database *database, int64_t generati
     enum ica_status status = ica_sql_execute(database, &row, err);
     if (!status && file->vector && !file->reason) {
         status = ica_sql_execute(database, &vector, err);
+    }
+    if (!status && file->verdict != ICA_INDEX_UNCHECKED) {
+        status = put_verdict(database, generation, file, err);
     }
     return status || !file->info ? status : put_facts(database, generation, file, err);
 }
