@@ -86,6 +86,29 @@ class Runs(Case):
         self.assertEqual((len(paths), len(set(paths))), (len(SAMPLES) + 2,) * 2)
         self.assertEqual((self.output / "notes.txt").read_text(), "mine")
 
+    def test_a_file_replaced_by_one_of_equal_size_and_date_is_embedded_again(self):
+        photos = self.folder / "photos"
+        photos.mkdir()
+        size = max(path.stat().st_size for path in SAMPLES)
+
+        def put(name, content):
+            (photos / name).write_bytes(content.ljust(size, b"\0"))
+            os.utime(photos / name, (1e9, 1e9))
+
+        def run():
+            n_reused = self.cluster(photos, embeddings=True).n_reused_shards
+            return n_reused, self.table("images")["embedding"].to_pylist()
+
+        for name, content in ("a.jpg", SAMPLES[0].read_bytes()), ("b.jpg", SAMPLES[-1].read_bytes()), ("c.jpg", b"not an image"):
+            put(name, content)
+        _, (a, b) = run()
+        shutil.rmtree(self.output / "_checkpoint/stamps")  # as 0.7.0 left it
+        self.assertEqual(run(), (1, [a, b]))
+        put("a.jpg", SAMPLES[-1].read_bytes())
+        self.assertEqual(run(), (0, [b, b]))
+        put("c.jpg", SAMPLES[0].read_bytes())
+        self.assertEqual(run(), (0, [b, b, a]))
+
     def test_the_workers_embed_with_siglip_as_the_effort_allows(self):
         options = install_stand_in(self.folder / "data")
         engine = ica.Engine(**options)

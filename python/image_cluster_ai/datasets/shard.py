@@ -45,8 +45,18 @@ class Shard(ABC):
 
     @property
     def key(self) -> str:
-        """An identifier that is stable across processes and runs, until the data changes."""
+        """An identifier that is stable across processes and runs, until a file's path, size or modification time changes."""
         return hashlib.sha256(ascii(self).encode()).hexdigest()[:32]
+
+    @property
+    def stamp(self) -> str:
+        """Changes when a local file is written or replaced, even by one with the same `key`. Empty for remote storage, which
+        sets the modification time itself."""
+        states = [(file.identity[1], file.ctime_ns) for file in self._files() if file.identity]
+        return hashlib.sha256(ascii(states).encode()).hexdigest()[:32] if states else ""
+
+    @abstractmethod
+    def _files(self) -> tuple[File, ...]: ...
 
     @property
     @abstractmethod
@@ -67,6 +77,9 @@ class SingleFileShard(Shard):
     """All or part of one file."""
 
     file: File
+
+    def _files(self) -> tuple[File, ...]:
+        return (self.file,)
 
     @property
     def name(self) -> str:
@@ -134,6 +147,9 @@ def embedding_row(path: str, values: npt.ArrayLike, dimensions: int) -> Row:
 class FileShard(Shard):
     """Image files."""
     files: tuple[File, ...]
+
+    def _files(self) -> tuple[File, ...]:
+        return self.files
 
     @property
     def name(self) -> str:

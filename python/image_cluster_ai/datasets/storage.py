@@ -46,8 +46,10 @@ class File:
     size: int = 0
     mtime_ns: int = 0
     is_folder: bool = False
-    # Device and inode of a local file. They differ between mounts, so they stay out of the repr, which Shard.key hashes.
+    # Device, inode and change time of a local file. They differ between mounts and copies, so they stay out of the repr,
+    # which Shard.key hashes.
     identity: tuple[int, int] | None = field(default=None, repr=False, compare=False)
+    ctime_ns: int = field(default=0, repr=False, compare=False)
 
     @property
     def name(self) -> str:
@@ -73,7 +75,8 @@ class LocalStorage:
             return None
         except OSError:  # reading it will report why
             return File(self, path)
-        return File(self, path, facts.st_size, facts.st_mtime_ns, stat.S_ISDIR(facts.st_mode), (facts.st_dev, facts.st_ino))
+        return File(self, path, facts.st_size, facts.st_mtime_ns, stat.S_ISDIR(facts.st_mode), (facts.st_dev, facts.st_ino),
+                    facts.st_ctime_ns)
 
     def open(self, path: str) -> io.BufferedReader:
         if not stat.S_ISREG(os.stat(path).st_mode):  # a pipe would block

@@ -4,6 +4,7 @@
     _checkpoint/run.json              the format and the settings that the features depend on; marks the folder as ours
     _checkpoint/features/KEY.parquet  the features of one finished shard; KEY changes with the shard's data.
                                       SigLIP's sample of a shard is such a file too, under a KEY of its own
+    _checkpoint/stamps/KEY            the state of the shard's local files when its features were last known to be theirs
     _checkpoint/scratch/              unfinished files, removed at the start and the end of a run
     _checkpoint/attempts/KEY.N        an attempt at a shard that is running or crashed; removed with scratch/
     images/ clusters/ errors/         part-NUMBER.parquet
@@ -37,6 +38,7 @@ _SUCCESS = "_SUCCESS"
 _CHECKPOINT = "_checkpoint"
 _MANIFEST = f"{_CHECKPOINT}/run.json"
 _FEATURES = f"{_CHECKPOINT}/features"
+_STAMPS = f"{_CHECKPOINT}/stamps"
 _SCRATCH = f"{_CHECKPOINT}/scratch"
 _ATTEMPTS = f"{_CHECKPOINT}/attempts"
 _PART = re.compile(r"part-\d{8}\.parquet")
@@ -116,8 +118,26 @@ class Output:
             if counts.images:
                 finished[key] = counts
             else:
-                self.filesystem.delete_file(self._path(f"{_FEATURES}/{key}.parquet"))
+                self.discard(key)
         return finished
+
+    def discard(self, key: str) -> None:
+        for name in (f"{_STAMPS}/{key}", f"{_FEATURES}/{key}.parquet"):
+            with suppress(FileNotFoundError):
+                self.filesystem.delete_file(self._path(name))
+
+    def read_stamps(self, keys: Sequence[str]) -> list[str]:
+        """An empty one for each shard that has none."""
+        def read(key: str) -> str:
+            with suppress(FileNotFoundError), self.filesystem.open_input_stream(self._path(f"{_STAMPS}/{key}")) as file:
+                return str(file.read(), "ascii", "replace")
+            return ""
+
+        with ThreadPoolExecutor(_THREADS) as pool:
+            return list(pool.map(read, keys))
+
+    def write_stamp(self, key: str, stamp: str) -> None:
+        self.write(f"{_STAMPS}/{key}", stamp.encode())
 
     def is_finished(self, key: str) -> bool:
         """As for finished(), a shard without any readable image is not."""

@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """The first stage: from files or a Ray Dataset to the checkpointed features of each shard."""
 
+import hashlib
 import pickle
 import warnings
 from collections import defaultdict
@@ -109,24 +110,57 @@ class _Task(NamedTuple):
     shard: datasets.Shard
     rows: list[int] | None = None  # None means all
 
+    def read(self) -> Iterator[pa.Table]:
+        return (pa.Table.from_batches([found]) for found in datasets.read_shard(self.shard, self.rows))
+
 
 class EmbedShards(_Checkpointer):
     def __call__(self, batch: pa.Table) -> dict[str, list[int]]:
-        return {"rows": [self._store(key, shard.name, (pa.Table.from_batches([found]) for found in datasets.read_shard(shard, rows)))
-                         for key, shard, rows in map(pickle.loads, batch["item"].to_pylist())]}
+        return {"rows": [self._update(task) for task in map(pickle.loads, batch["item"].to_pylist())]}
+
+    def _update(self, task: _Task) -> int:
+        if not (stamp := task.shard.stamp):
+            return self._store(task.key, task.shard.name, task.read())
+        if self._output.is_finished(task.key) and not self._is_unchanged(task):
+            self._output.discard(task.key)
+        n_rows = self._store(task.key, task.shard.name, task.read())
+        self._output.write_stamp(task.key, stamp)
+        return n_rows
+
+    def _is_unchanged(self, task: _Task) -> bool:
+        """Whether the stored features are those of the shard's images as they are now. Embeddings are simply stored again."""
+        if task.shard.dimensions:
+            return False
+        stored = pa.concat_tables(self._output.read_features(task.key, ["path", "sha256"])).to_pylist()
+        n_rows = 0
+        for rows in task.read():
+            known = stored[n_rows:n_rows + len(rows)]
+            n_rows += len(rows)
+            if rows["path"].to_pylist() != [row["path"] for row in known]:
+                return False
+            hashes = (hashlib.sha256(content or b"").hexdigest() for content in rows["bytes"].to_pylist())
+            if any(row["sha256"] not in (None, now) for row, now in zip(known, hashes, strict=True)):
+                return False
+            failed = rows.filter([row["sha256"] is None for row in known])  # they have no hash, so they are tried again
+            if len(failed) and self._features(failed)["error"].null_count:
+                return False
+        return n_rows == len(stored)
 
 
-def _embed_shards(shards: Sequence[_Task], output: Output, options: Mapping[str, Option], progress: Progress) -> None:
+def _embed_shards(shards: Sequence[_Task], output: Output, options: Mapping[str, Option], progress: Progress) -> int:
+    """Returns how many of them turned out to be in the checkpoint."""
     cpus = _cpus_per_node() or [1]  # an autoscaling cluster may have no workers yet
     threads = max(1, min(sum(cpus) // len(shards), *cpus))  # more than 1 if there are fewer shards than CPUs
     pool = ray.data.ActorPoolStrategy(min_size=1, max_size=len(shards), max_tasks_in_flight_per_actor=2,
                                       initial_size=min(len(shards), sum(count // threads for count in cpus)))
     stored = tasks_over(shards).map_batches(EmbedShards, fn_constructor_args=(output, options, threads), batch_format="pyarrow",
                                             batch_size=None, compute=pool, num_cpus=threads)
-    n_done = n_rows = 0
+    n_done = n_rows = n_reused = 0
     for batch in stored.iter_batches(batch_size=None, prefetch_batches=0):
         n_done, n_rows = n_done + len(batch["rows"]), n_rows + int(batch["rows"].sum())
+        n_reused += int((batch["rows"] == 0).sum())
         progress.count(n_rows, n_done, len(shards))
+    return n_reused
 
 
 class FileSource:
@@ -143,11 +177,15 @@ class FileSource:
             tasks = [_Task(checkpoint_key(f"{options['model']} {shard.key} {rows}".encode()), shard, rows) for shard, rows in parts]
         keys = [task.key for task in tasks]
         counts = output.finished(keys)
-        pending = {task.key: task for task in tasks if task.key not in counts}
+        stamps = dict(zip(counts, output.read_stamps(list(counts)), strict=True))
+        pending = {task.key: task for task in tasks if stamps.get(task.key) != task.shard.stamp}
         n_reused = len(keys) - len(pending)
-        progress.stage(f"Embedding {len(pending):,} of {len(keys):,} shards" + (f"; {n_reused:,} are in the checkpoint" if n_reused else ""))
+        n_to_check = len(pending.keys() & counts.keys())
+        progress.stage(f"Embedding {len(pending) - n_to_check:,} of {len(keys):,} shards"
+                       + (f"; {n_reused:,} are in the checkpoint" if n_reused else "")
+                       + (f"; {n_to_check:,} are checked for changes" if n_to_check else ""))
         if pending:
-            _embed_shards(list(pending.values()), output, options, progress)
+            n_reused += _embed_shards(list(pending.values()), output, options, progress)
             counts.update(zip(pending, output.count_features(list(pending)), strict=True))
         return Embedded([(key, counts[key]) for key in keys], n_reused)
 
