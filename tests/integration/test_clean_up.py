@@ -248,15 +248,21 @@ class CleanUp(CollectionTest):
 
     def test_a_photo_that_was_edited_after_it_was_set_aside_stays(self):
         self.start()
-        for name in (OTHER, BLACK):  # within the second of the decision, unless the machine is slow
-            (self.photos / name).touch()
-        self.command("update", "photos")
         self.cull({OTHER: None, BLACK: None})
+        (self.photos / BLACK).touch()
         self.write([(OTHER, (self.roll / OTHER).read_bytes() + b"edited")])
         self.command("update", "photos")
         done = self.run_command("clean-up", "photos", "--move-to", self.aside)
         self.assertIn("modified after it was set aside", done.stderr)
         self.assertEqual((done.returncode != 0, self.moved()), (True, {BLACK}))
+
+    def test_the_frame_that_a_user_picked_may_be_edited(self):
+        self.start()
+        self.cull_burst()
+        self.write([(SHARP, (self.roll / SHARP).read_bytes() + b"edited")])
+        self.command("update", "photos")
+        self.command("clean-up", "photos", "--move-to", self.aside)
+        self.assertEqual(self.moved(), {BURST[0], BURST[2]})
 
     def test_shared_files_go_with_the_last_photo_that_has_them(self):
         twin, shared = "IMG_1004.jpeg", {"IMG_1004.AAE", "IMG_1004.MOV"}

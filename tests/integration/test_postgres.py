@@ -95,7 +95,7 @@ class Migrations(PostgresTest):
     def test_processes_may_start_together_on_an_empty_database(self):
         with concurrent.futures.ThreadPoolExecutor(4) as threads:
             list(threads.map(lambda _: self.command("list", *self.blobs), range(4)))
-        self.assertEqual(self.sql("SELECT format FROM ica_migrations"), [(str(number),) for number in range(1, 12)])
+        self.assertEqual(self.sql("SELECT format FROM ica_migrations"), [(str(number),) for number in range(1, 13)])
 
     def record_format(self):
         self.write(photos(("red", 2), ("blue", 2)))

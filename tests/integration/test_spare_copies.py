@@ -1,17 +1,18 @@
 # SPDX-License-Identifier: Apache-2.0
 """A copy is spare only if the kept file has all of it, and other programs' libraries are read-only."""
+import contextlib
 import datetime
 import json
 import math
 import os
 import pathlib
+import sqlite3
 import struct
-import time
 import zlib
 
 import server as support
 from camera_roll import PHONE, with_exif
-from collection_server import CollectionTest
+from collection_server import CollectionTest, local_store_only
 from planted_dataset import files_in
 
 SAMPLES = [content for _, content in support.samples()]
@@ -66,19 +67,44 @@ class SpareCopies(CollectionTest):
         self.command("clean-up", "photos", "--move-to", self.out)
         self.assertEqual(set(files_in(self.out)) - {".image-cluster-ai.moves"}, set(spare))
 
+    def paint(self, name):
+        """Edit a file so that neither its size nor its date shows it."""
+        before = (self.photos / name).stat()
+        self.put({name: png(rows(GREEN))})
+        os.utime(self.photos / name, ns=(before.st_atime_ns, before.st_mtime_ns))
+        self.command("update", "photos")
+
+    def add_old_copies(self, files):
+        self.out = self.folder / "out"
+        self.put(files)
+        for name in files:
+            os.utime(self.photos / name, (1, 1))
+        self.command("add", self.photos)
+
+    def decide(self, kind, **lists):
+        with self.serve() as server:
+            path = "/v1/collections/" + server.get("/v1/collections")["collections"][0]["id"]
+            server.wait()
+            ids = {name: number for number, name in server.names(path).items()}
+            members = {member: [ids[name] for name in names] for member, names in lists.items()}
+            self.assertEqual(server.decide(path, kind=kind, **members).status, 200)
+
+    def assert_stays(self, name, reason):
+        self.assertIn(name, self.paths("duplicates"))
+        self.assertNotIn(name, self.paths("duplicates", "--rest"))
+        self.assertIn(reason, self.run_command("clean-up", "photos", "--move-to", self.out).stderr)
+        self.assertTrue((self.photos / name).exists())
+
     def check_edit_after_accepting(self, name, reason):
         """A new date alone changes nothing. After an edit, each copy is a picture of its own."""
-        self.add({"a.png": png(rows()), "a (1).png": png(rows())})
+        self.add_old_copies({"a.png": png(rows(), b"tEXtComment\0larger"), "a (1).png": png(rows())})
         self.command("clean-up", "photos", "--accept", "all")
         (self.photos / name).touch()
         self.command("update", "photos")
         self.assertEqual(self.paths("duplicates", "--rest"), {"a (1).png"})
-        self.put({name: png(rows(GREEN))})
-        self.command("update", "photos")
-        self.assertIn("a (1).png", self.paths("duplicates"))
-        self.assertEqual(self.paths("duplicates", "--rest"), set())
-        self.assertIn(reason, self.run_command("clean-up", "photos", "--move-to", self.out).stderr)
-        self.assertTrue((self.photos / "a (1).png").exists())
+        os.utime(self.photos / name, (1, 1))
+        self.paint(name)
+        self.assert_stays("a (1).png", reason)
 
     def test_a_copy_that_was_edited_after_it_was_set_aside_is_not_spare(self):
         self.check_edit_after_accepting("a (1).png", "It was modified after it was set aside")
@@ -87,20 +113,32 @@ class SpareCopies(CollectionTest):
         self.check_edit_after_accepting("a.png", "a.png, which is kept in its place, has been modified since")
 
     def test_a_copy_that_was_edited_after_another_was_chosen_is_not_spare(self):
-        self.add({"a.png": png(rows()), "b.png": png(rows())})
-        with self.serve() as server:
-            path = "/v1/collections/" + server.get("/v1/collections")["collections"][0]["id"]
-            server.wait()
-            chosen = [number for number, name in server.names(path).items() if name == "b.png"]
-            self.assertEqual(server.decide(path, kind="keep", images=chosen).status, 200)
+        self.add_old_copies({"a.png": png(rows(), b"tEXtComment\0larger"), "b.png": png(rows())})
+        self.decide("keep", images=["b.png"])
         self.assertEqual(self.paths("duplicates", "--rest"), {"a.png"})
-        decided = int(time.time())  # a choice is dated to the second
-        while (self.photos / "a.png").stat().st_mtime < decided + 1:
-            self.put({"a.png": png(rows(GREEN))})
-            time.sleep(0.1)
-        self.command("update", "photos")
+        self.paint("a.png")
         self.assertEqual(self.paths("duplicates"), {"a.png", "b.png"})
         self.assertEqual(self.paths("duplicates", "--rest"), set())
+
+    def test_an_edit_counts_although_the_kept_copy_was_replaced_later(self):
+        self.add_old_copies({"a.png": png(rows()), "b.png": png(rows()), "c.png": png(rows(GREEN), b"tEXtComment\0green")})
+        self.decide("cull", images=["a.png", "b.png"], instead=["b.png", "b.png"])
+        self.paint("b.png")
+        self.decide("cull", images=["b.png", "c.png"], instead=["c.png", "c.png"])
+        self.assert_stays("a.png", "b.png, which is kept in its place, has been modified since")
+        self.assertTrue((self.out / "b.png").exists())
+
+    @local_store_only
+    def test_a_decision_without_contents_holds_for_untouched_files(self):
+        self.add_old_copies({"a.png": png(rows()), "a (1).png": png(rows()), "b.jpg": SAMPLES[0] + bytes(9), "c.jpg": SAMPLES[0]})
+        self.command("clean-up", "photos", "--accept", "all")
+        decided = int((self.photos / "c.jpg").stat().st_ctime) + 1
+        with contextlib.closing(sqlite3.connect(self.store / "collections.db", isolation_level=None)) as database:
+            database.execute("UPDATE decisions SET contents = x'', decided = ?", (decided,))
+        self.wait_for(lambda: self.folder.touch() or self.folder.stat().st_ctime >= decided)
+        self.paint("a.png")
+        self.assert_stays("a (1).png", "has been modified since")
+        self.assertTrue((self.out / "c.jpg").exists())
 
     def test_the_difference_between_two_kept_copies_is_named(self):
         self.add({name: with_exif(SAMPLES[0], datetime.datetime(2024, 5, day, 12), PHONE, None) for name, day in (("a.jpg", 1), ("b.jpg", 2))})

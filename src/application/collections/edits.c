@@ -8,14 +8,13 @@
 #include <time.h>
 
 #include "application/collections/analysis/collection_people.h"
+#include "application/collections/derived/duplicate_sets.h"
 #include "application/collections/lookups.h"
 #include "base/memory.h"
 #include "base/text.h"
 #include "domain/collection/classes.h"
 #include "domain/dataset/dataset.h"
 #include "domain/description/description.h"
-
-#define NS_PER_S 1000000000
 
 /* ---- Decisions ------------------------------------------------------------------------------- */
 
@@ -25,15 +24,16 @@ struct edit_builder {
     struct ica_decision decision;
     int64_t grouping;
     bool has_classes;
-    struct ica_number_list images;  /* owned while a change is made */
-    struct ica_number_list members; /* the target group's members; owned like `images` */
-    struct ica_number_list groups;  /* the other groups; owned like `images` */
-    int64_t *instead;               /* per image of a cull, its replacement; owned like `images` */
+    struct ica_number_list images;   /* owned while a change is made */
+    struct ica_number_list members;  /* the target group's members; owned like `images` */
+    struct ica_number_list groups;   /* the other groups; owned like `images` */
+    int64_t *instead;                /* per image of a cull, its replacement; owned like `images` */
+    struct ica_number_list contents; /* owned like `images` */
+    struct ica_number_list copies;   /* the duplicate sets that a `keep` is about */
     int64_t witnesses[ICA_MAX_WITNESSES];
     char coordinates[ICA_COORDINATES_SIZE];
     char class_text[sizeof ICA_CLASS_PREFIX + ICA_MAX_CLASS_NAME];
     bool changes_a_date;
-    bool is_postdated; /* the decision is dated to the next second */
 };
 
 static enum ica_status add_members(const struct edit_builder *builder,
@@ -337,31 +337,58 @@ static enum ica_status address_album(struct edit_builder *builder,
     return is_new ? ICA_OK : ica_lookup_album(queries, edit->group, &builder->members, err);
 }
 
-static enum ica_status date_after_file(void *context, const struct ica_collection_image *image,
-                                       const struct ica_assignment *assignment,
-                                       struct ica_error *err)
+static enum ica_status add_content(void *context, const struct ica_collection_image *image,
+                                   const struct ica_assignment *assignment, struct ica_error *err)
 {
-    struct edit_builder *builder = context;
     (void)assignment;
-    (void)err;
-    builder->is_postdated |= image->mtime_ns / NS_PER_S == builder->decision.decided_s;
-    return ICA_OK;
+    return ica_number_list_add(context, ica_sha256_prefix(image->sha256), err);
 }
 
-/* Decisions are dated to the second, and a file from the second of its cull or later counts as
- * modified since. So a cull that names a file from this very second is dated to the next. */
-static enum ica_status date_cull(struct edit_builder *builder,
-                                 struct ica_collection_queries *queries, struct ica_error *err)
+/* An image keeps its number when its file is edited, so a choice between files records what they
+ * hold: its images, and the `n` `others` that they were weighed against. */
+static enum ica_status record_contents(struct edit_builder *builder,
+                                       struct ica_collection_queries *queries,
+                                       const int64_t others[], size_t n, struct ica_error *err)
 {
-    const int64_t *lists[] = {builder->images.items, builder->instead};
-    enum ica_status status = ICA_OK;
-    builder->is_postdated = false;
-    for (size_t i = 0; i < ICA_ARRAY_LEN(lists) && !status; i++) {
-        const struct ica_image_query query = {
-            .filter = {.numbers = lists[i], .n_numbers = builder->images.n}, .limit = SIZE_MAX};
-        status = queries->ops->images(queries, &query, date_after_file, builder, err);
+    const struct ica_image_query lists[] = {
+        {.filter = {.numbers = builder->images.items, .n_numbers = builder->images.n},
+         .limit = SIZE_MAX},
+        {.filter = {.numbers = others, .n_numbers = n}, .limit = SIZE_MAX}};
+    struct ica_number_list *contents = &builder->contents;
+    enum ica_status status = queries->ops->images(queries, &lists[0], add_content, contents, err);
+    if (!status && n > 0) {
+        status = queries->ops->images(queries, &lists[1], add_content, contents, err);
     }
-    builder->decision.decided_s += builder->is_postdated;
+    builder->decision.contents = contents->items;
+    builder->decision.n_contents = ica_numbers_sort_unique(contents->items, contents->n);
+    return status;
+}
+
+/* A `keep` gives up the other copies of its images without listing them. */
+static enum ica_status find_copies(struct ica_collections *self, const char *id,
+                                   const struct ica_edit *edit, struct ica_number_list *out,
+                                   struct ica_error *err)
+{
+    struct ica_snapshot *snapshot = NULL;
+    int32_t *sets = NULL;
+    struct ica_number_list chosen_sets = {0};
+    enum ica_status status = ica_collections_snapshot(self, id, &snapshot, err);
+    status = status ? status : ica_duplicate_sets_find(self, snapshot, 0, NULL, &sets, err);
+    for (size_t k = 0; k < edit->n_images && !status; k++) {
+        size_t i = ica_snapshot_find_image(snapshot, edit->images[k]);
+        if (i != SIZE_MAX && sets[i] != ICA_NOISE) {
+            status = ica_number_list_add(&chosen_sets, sets[i], err);
+        }
+    }
+    chosen_sets.n = ica_numbers_sort_unique(chosen_sets.items, chosen_sets.n);
+    for (size_t i = 0; !status && i < snapshot->images->n; i++) {
+        if (ica_number_find(chosen_sets.items, chosen_sets.n, sets[i]) != SIZE_MAX) {
+            status = ica_number_list_add(out, snapshot->images->numbers[i], err);
+        }
+    }
+    free(chosen_sets.items);
+    free(sets);
+    ica_snapshot_release(snapshot);
     return status;
 }
 
@@ -404,7 +431,12 @@ static enum ica_status make_decision(struct ica_change_maker *base,
     status = status ? status : check_edit(builder, err);
     if (!status && edit->kind == ICA_DECISION_CULL) {
         status = sort_replacements(builder, err);
-        status = status ? status : date_cull(builder, queries, err);
+        status = status
+                     ? status
+                     : record_contents(builder, queries, builder->instead, builder->images.n, err);
+    }
+    if (!status && edit->kind == ICA_DECISION_KEEP) {
+        status = record_contents(builder, queries, builder->copies.items, builder->copies.n, err);
     }
     if (!status && edit->kind == ICA_DECISION_THEME) {
         status = check_theme(builder, queries, err);
@@ -438,9 +470,11 @@ static void clear_decision(struct ica_change_maker *base)
     free(builder->images.items);
     free(builder->members.items);
     free(builder->groups.items);
+    free(builder->contents.items);
     free(builder->instead);
     builder->instead = NULL;
-    builder->images = builder->members = builder->groups = (struct ica_number_list){0};
+    builder->images = builder->members = builder->groups = builder->contents =
+        (struct ica_number_list){0};
 }
 
 enum ica_status ica_collections_edit(struct ica_collections *self, const char *id, int64_t revision,
@@ -452,11 +486,11 @@ enum ica_status ica_collections_edit(struct ica_collections *self, const char *i
     }
     struct edit_builder builder = {.base = {.make = make_decision, .clear = clear_decision},
                                    .edit = edit};
-    enum ica_status status = ica_optimistic_change(self, id, revision, &builder.base, err);
-    /* Whatever the caller then does to a file must not seem older than the decision. */
-    while (!status && builder.is_postdated && time(NULL) == builder.decision.decided_s - 1) {
-        (void)nanosleep(&(struct timespec){.tv_nsec = NS_PER_S / 100}, NULL);
-    }
+    enum ica_status status = edit->kind == ICA_DECISION_KEEP
+                                 ? find_copies(self, id, edit, &builder.copies, err)
+                                 : ICA_OK;
+    status = status ? status : ica_optimistic_change(self, id, revision, &builder.base, err);
+    free(builder.copies.items);
     if (group) {
         *group = builder.decision.group;
     }

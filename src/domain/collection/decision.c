@@ -130,11 +130,14 @@ bool ica_decisions_add(struct ica_decisions *decisions, const struct ica_decisio
     copy->witnesses = copy_numbers(decision->witnesses, decision->n_witnesses);
     copy->images = copy_numbers(decision->images, decision->n_images);
     copy->instead = decision->instead ? copy_numbers(decision->instead, decision->n_images) : NULL;
+    copy->heirs = decision->heirs ? copy_numbers(decision->heirs, decision->n_images) : NULL;
+    copy->contents = copy_numbers(decision->contents, decision->n_contents);
     copy->groups = copy_numbers(decision->groups, decision->n_groups);
     copy->text = ica_text_copy(decision->text);
     copy->theme = decision->theme ? ica_text_copy(decision->theme) : NULL;
-    return copy->witnesses && copy->images && copy->groups &&
-           (copy->instead || !decision->instead) && copy->text && (copy->theme || !decision->theme);
+    return copy->witnesses && copy->images && copy->groups && copy->contents &&
+           (copy->heirs || !decision->heirs) && (copy->instead || !decision->instead) &&
+           copy->text && (copy->theme || !decision->theme);
 }
 
 void ica_decisions_clear(struct ica_decisions *decisions)
@@ -143,6 +146,8 @@ void ica_decisions_clear(struct ica_decisions *decisions)
         free((void *)decisions->items[i].witnesses);
         free((void *)decisions->items[i].images);
         free((void *)decisions->items[i].instead);
+        free((void *)decisions->items[i].heirs);
+        free((void *)decisions->items[i].contents);
         free((void *)decisions->items[i].groups);
         free((void *)decisions->items[i].text);
         free((void *)decisions->items[i].theme);
@@ -579,7 +584,6 @@ static void apply(const struct ica_decision *decision, size_t i, struct ica_cull
         mark->is_fine = true;
     } else {
         mark->decision = culls ? decision->number : 0;
-        mark->decided_s = culls ? decision->decided_s : 0;
     }
 }
 

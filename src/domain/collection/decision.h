@@ -71,6 +71,13 @@ struct ica_decision {
     /* For ICA_DECISION_CULL, else NULL. Per image, the one that is kept in its place: itself if it
      * stays, 0 if it is set aside without a replacement. */
     const int64_t *instead;
+    /* For a cull, or NULL. Per image whose file has left since, the identical one that gets its
+     * place in albums if the cull is undone; else 0. */
+    const int64_t *heirs;
+    /* For a cull or `keep`: what the files that it chose between held at the time, as ascending
+     * values of ica_sha256_prefix(). None before format 21. */
+    const int64_t *contents;
+    size_t n_contents;
     /* The groups that a merge emptied, ascending; unknown before format 18. Their members are in
      * `images`, but the user has not judged each one. */
     const int64_t *groups;
@@ -233,7 +240,6 @@ struct ica_clean_up_summary {
 /* The culling state of one image. All zero: undecided. */
 struct ica_cull_mark {
     int64_t decision;  /* number of the cull decision in force; 0: none */
-    int64_t decided_s; /* time of that decision, since the epoch */
     int64_t instead;   /* if it is set aside: the image that was kept in its place, or 0 */
     bool is_aside;     /* exports leave it out, and its file may be moved */
     bool is_fine;      /* its quality flags are dismissed */

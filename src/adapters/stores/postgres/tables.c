@@ -465,6 +465,10 @@ static const char inodes_and_merges[] =
 static const char chosen_grouping[] =
     "ALTER TABLE collections ADD chosen_grouping bigint NOT NULL DEFAULT 0;";
 
+static const char contents_and_heirs[] =
+    "ALTER TABLE decisions ADD contents bytea NOT NULL DEFAULT '',"
+    "  ADD heirs bytea NOT NULL DEFAULT '';";
+
 const struct ica_postgres_migration ica_postgres_migrations[] = {
     {1, images},
     {1, embeddings},
@@ -489,6 +493,7 @@ const struct ica_postgres_migration ica_postgres_migrations[] = {
     {9, job_attempts},
     {10, inodes_and_merges},
     {11, chosen_grouping},
+    {12, contents_and_heirs},
     {0, NULL},
 };
 

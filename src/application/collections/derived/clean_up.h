@@ -113,10 +113,10 @@ static inline bool ica_clean_up_is_refuted(const struct ica_clean_up *rechecked,
     return rechecked->questions[image].n_files > 0 && !rechecked->files[image].is_certain;
 }
 
-/* Whether the choice of `keeper` instead of the image was about other files than today's: the two
- * differ, and the image has been modified since. An accepted suggestion promised that the picture
- * stays, so it is also outdated if the keeper has been modified. */
-bool ica_clean_up_is_outdated(const struct ica_snapshot *snapshot, size_t image, size_t keeper);
+/* The image whose content is no longer what it was when `keeper`, or ICA_NO_KEEPER, was chosen
+ * instead of `image`: that one, or one that was kept in its place. SIZE_MAX if the choice still
+ * holds, as it always does for identical files. */
+size_t ica_clean_up_find_edited(const struct ica_snapshot *snapshot, size_t image, size_t keeper);
 
 /* Whether a set-aside image may still be removed, by what the last update found; `*keeper` is then
  * the one that stays in its place, or ICA_NO_KEEPER. ICA_ECONFLICT says why not. */

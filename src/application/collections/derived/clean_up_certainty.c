@@ -334,7 +334,7 @@ enum ica_status ica_clean_up_keep_uncertain(
             size_t keeper =
                 (size_t)(made->images[made->fates[row].instead] - snapshot->images->items);
             if (!ica_question_file_goes(file) &&
-                ica_clean_up_is_outdated(snapshot, file->image, keeper)) {
+                ica_clean_up_find_edited(snapshot, file->image, keeper) != SIZE_MAX) {
                 made->fates[row].verdict = ICA_COPY_UNCONFIRMED;
                 made->result.images[row].copy.unseen |= ICA_UNSEEN_MORE;
             } else if (stays) {

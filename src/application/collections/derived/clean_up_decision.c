@@ -6,7 +6,6 @@
 
 #include <stdlib.h>
 #include <string.h>
-#include <time.h>
 
 #include "base/memory.h"
 #include "base/scratch.h"
@@ -147,28 +146,59 @@ static bool was_suggested(const struct ica_decision *choice)
            strcmp(choice->text, ICA_ACCEPTED_UNCHECKED) == 0;
 }
 
-/* An image keeps its number when its file is edited or damaged, and an update records the new
- * hash. So hashes do not show what has happened since a decision. A future time is ignored. */
-static bool is_modified_since(const struct ica_collection_image *image, int64_t since_s)
+/* A choice from before format 21 has no contents. It holds for a file whose status has not changed
+ * since: unlike the modification time, no program can set that time back. */
+static bool is_as_decided(const struct ica_decision *choice,
+                          const struct ica_collection_image *image)
 {
-    int64_t modified_s = image->mtime_ns / NS_PER_S;
-    return modified_s >= since_s && modified_s <= time(NULL);
+    if (choice->n_contents == 0) {
+        int64_t changed_ns = image->ctime_ns > 0 ? image->ctime_ns : image->mtime_ns;
+        return changed_ns / NS_PER_S < choice->decided_s;
+    }
+    int64_t content = ica_sha256_prefix(image->sha256);
+    return ica_number_find(choice->contents, choice->n_contents, content) != SIZE_MAX;
 }
 
-bool ica_clean_up_is_outdated(const struct ica_snapshot *snapshot, size_t image, size_t keeper)
+/* A user who has picked the best of several shots may go on to edit it. Any other choice relies on
+ * the kept file to hold the picture. */
+static bool relies_on_keeper(const struct ica_decision *choice,
+                             const struct ica_image_info *removed,
+                             const struct ica_image_info *kept)
 {
-    const struct ica_collection_image *to_remove = &snapshot->images->items[image];
-    const struct ica_collection_image *to_keep = &snapshot->images->items[keeper];
-    const struct ica_decision *choice = strcmp(to_remove->sha256, to_keep->sha256) != 0
-                                            ? find_choice(snapshot, image, keeper)
-                                            : NULL;
-    if (!choice) {
-        return false;
+    bool are_two_shots =
+        *removed->taken_at && *kept->taken_at && strcmp(removed->taken_at, kept->taken_at) != 0;
+    return was_suggested(choice) || !are_two_shots;
+}
+
+size_t ica_clean_up_find_edited(const struct ica_snapshot *snapshot, size_t image, size_t keeper)
+{
+    const struct ica_collection_image *items = snapshot->images->items;
+    if (keeper != ICA_NO_KEEPER && strcmp(items[image].sha256, items[keeper].sha256) == 0) {
+        return SIZE_MAX;
     }
-    /* A `keep` does not list the other copies, so it may share its second with their arrival. */
-    int64_t since_s = choice->decided_s + (choice->kind == ICA_DECISION_KEEP);
-    return is_modified_since(to_remove, since_s) ||
-           (was_suggested(choice) && is_modified_since(to_keep, since_s));
+    /* The image's replacement may have been set aside in turn, by a later decision. */
+    int64_t previous = 0;
+    while (image != keeper) {
+        const struct ica_cull_mark *mark = &snapshot->marks[image];
+        const struct ica_decision *choice = find_choice(snapshot, image, keeper);
+        size_t next = mark->is_aside ? ica_snapshot_find_image(snapshot, mark->instead) : keeper;
+        if (!choice || choice->number <= previous) {
+            break;
+        }
+        if (!is_as_decided(choice, &items[image])) {
+            return image;
+        }
+        if (next == SIZE_MAX) {
+            break;
+        }
+        if (relies_on_keeper(choice, &items[image].info, &items[next].info) &&
+            !is_as_decided(choice, &items[next])) {
+            return next;
+        }
+        previous = choice->number;
+        image = next;
+    }
+    return SIZE_MAX;
 }
 
 enum ica_status ica_clean_up_check_removal(const struct ica_clean_up *rechecked, size_t image,
@@ -177,9 +207,6 @@ enum ica_status ica_clean_up_check_removal(const struct ica_clean_up *rechecked,
     const struct ica_snapshot *snapshot = rechecked->snapshot;
     const struct ica_snapshot_images *images = snapshot->images;
     const struct ica_collection_image *to_remove = &images->items[image];
-    if (is_modified_since(to_remove, snapshot->marks[image].decided_s)) {
-        return ica_error_set(err, ICA_ECONFLICT, "It was modified after it was set aside.");
-    }
     if (!ica_cull_find_keeper(snapshot->marks, images->numbers, images->n, image, keeper)) {
         return ica_error_set(err, ICA_ECONFLICT,
                              "The photo that was kept in its place has left the collection.");
@@ -200,11 +227,15 @@ enum ica_status ica_clean_up_check_removal(const struct ica_clean_up *rechecked,
         return ica_error_set(err, ICA_ECONFLICT, "%.300s, which is kept in its place, is damaged.",
                              to_keep->path);
     }
-    if (to_keep && ica_clean_up_is_outdated(snapshot, image, *keeper)) {
+    size_t edited = ica_clean_up_find_edited(snapshot, image, *keeper);
+    if (edited == image) {
+        return ica_error_set(err, ICA_ECONFLICT, "It was modified after it was set aside.");
+    }
+    if (edited != SIZE_MAX) {
         return ica_error_set(err, ICA_ECONFLICT,
                              "%.300s, which is kept in its place, has been modified since. Decide "
                              "again under \"Review\" on the web page.",
-                             to_keep->path);
+                             images->items[edited].path);
     }
     if (ica_clean_up_is_refuted(rechecked, image)) {
         return ica_error_set(

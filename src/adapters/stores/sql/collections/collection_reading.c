@@ -404,13 +404,17 @@ static enum ica_status visit_decision(const struct ica_database *database,
     int64_t *witnesses = numbers_at(row, 7, &decision.n_witnesses);
     int64_t *images = numbers_at(row, 8, &decision.n_images);
     int64_t *groups = numbers_at(row, 13, &decision.n_groups);
+    int64_t *contents = numbers_at(row, 15, &decision.n_contents);
+    size_t n_heirs;
+    int64_t *heirs = numbers_at(row, 16, &n_heirs);
     /* the `witnesses` column holds its replacement images */
     bool is_cull = decision.kind == ICA_DECISION_CULL;
     enum ica_status status;
-    if (!witnesses || !images || !groups) {
+    if (!witnesses || !images || !groups || !contents || !heirs) {
         status = ica_error_nomem(err, "a decision");
     } else if (decision.kind == ICA_DECISION_UNSET ||
-               (is_cull && decision.n_witnesses != decision.n_images)) {
+               (is_cull && decision.n_witnesses != decision.n_images) ||
+               (n_heirs > 0 && n_heirs != decision.n_images)) {
         status = ica_collection_damaged(database, err);
     } else {
         decision.witnesses = witnesses;
@@ -418,10 +422,14 @@ static enum ica_status visit_decision(const struct ica_database *database,
         decision.instead = is_cull ? witnesses : NULL;
         decision.images = images;
         decision.groups = groups;
+        decision.contents = contents;
+        decision.heirs = n_heirs > 0 ? heirs : NULL;
         status = visit(context, &decision, err);
     }
     free(witnesses);
     free(groups);
+    free(contents);
+    free(heirs);
     free(images);
     return status;
 }
@@ -434,7 +442,8 @@ enum ica_status ica_collection_read_decisions(const struct ica_database *databas
         "SELECT number, kind, is_undone, decided, group_id, last_image, group_size,"
         "  witnesses, images, text, is_undone = 0 AND number NOT IN"
         "  (SELECT number FROM void_decisions WHERE collection = ?1), scope,"
-        "  theme, group_ids, tells_merges FROM decisions WHERE collection = ?1 ORDER BY number",
+        "  theme, group_ids, tells_merges, contents, heirs"
+        " FROM decisions WHERE collection = ?1 ORDER BY number",
         {ICA_AS_TEXT(id)}};
     struct ica_cursor rows = ica_cursor_stream(database, &sql, err);
     while (ica_cursor_next(&rows)) {

@@ -274,8 +274,9 @@ static enum ica_status add_decision(const struct ica_database *database, const c
         {ICA_AS_TEXT(id), ICA_AS_INT(change->keeps_people_redo)}};
     const struct ica_sql insert = {
         "INSERT INTO decisions (collection, number, kind, is_undone, decided, group_id,"
-        "  last_image, group_size, witnesses, images, text, scope, theme, group_ids, tells_merges)"
-        " VALUES (?1, ?2, ?3, 0, ?4, ?5, ?6, ?7, ?8, ?9, ?10, ?11, ?12, ?13, true)",
+        "  last_image, group_size, witnesses, images, text, scope, theme, group_ids, tells_merges,"
+        "  contents)"
+        " VALUES (?1, ?2, ?3, 0, ?4, ?5, ?6, ?7, ?8, ?9, ?10, ?11, ?12, ?13, true, ?14)",
         {ICA_AS_TEXT(id), ICA_AS_INT(decision->number),
          ICA_AS_TEXT(ica_choice_name(ica_decision_kinds, (int)decision->kind)),
          ICA_AS_INT(decision->decided_s), ICA_AS_INT(decision->group),
@@ -283,7 +284,8 @@ static enum ica_status add_decision(const struct ica_database *database, const c
          witnesses_value(decision),
          ICA_AS_BLOB(decision->images, decision->n_images * sizeof *decision->images),
          ICA_AS_TEXT(decision->text), ICA_AS_INT(decision->scope), ICA_AS_TEXT(decision->theme),
-         ICA_AS_BLOB(decision->groups, decision->n_groups * sizeof *decision->groups)}};
+         ICA_AS_BLOB(decision->groups, decision->n_groups * sizeof *decision->groups),
+         ICA_AS_BLOB(decision->contents, decision->n_contents * sizeof *decision->contents)}};
     enum ica_status status = ica_sql_execute(database, &close_undone, err);
     return status ? status : ica_sql_execute(database, &insert, err);
 }
@@ -297,10 +299,13 @@ static enum ica_status rewrite_decision(void *context, const struct ica_decision
                                         struct ica_error *err)
 {
     const struct rewriting *in = context;
+    size_t n_heirs = decision->heirs ? decision->n_images : 0;
     const struct ica_sql sql = {
-        "UPDATE decisions SET witnesses = ?3, images = ?4 WHERE collection = ?1 AND number = ?2",
+        "UPDATE decisions SET witnesses = ?3, images = ?4, heirs = ?5"
+        " WHERE collection = ?1 AND number = ?2",
         {ICA_AS_TEXT(in->id), ICA_AS_INT(decision->number), witnesses_value(decision),
-         ICA_AS_BLOB(decision->images, decision->n_images * sizeof *decision->images)}};
+         ICA_AS_BLOB(decision->images, decision->n_images * sizeof *decision->images),
+         ICA_AS_BLOB(decision->heirs, n_heirs * sizeof *decision->heirs)}};
     bool corrects = false;
     enum ica_status status = ica_sql_execute(in->database, &sql, err);
     return status ? status

@@ -494,6 +494,10 @@ static const struct ica_upgrade upgrades[] = {
     {.version = 20,
      .sql = "ALTER TABLE collections ADD COLUMN chosen_grouping INTEGER NOT NULL DEFAULT 0;"},
 
+    {.version = 21,
+     .sql = "ALTER TABLE decisions ADD COLUMN contents BLOB NOT NULL DEFAULT x'';"
+            "ALTER TABLE decisions ADD COLUMN heirs BLOB NOT NULL DEFAULT x'';"},
+
     /* This step stays last, as it reads groupings and decisions in the newest format. */
     {.version = 15, .run = ica_assignments_build},
 };
@@ -542,7 +546,8 @@ static bool can_run(const struct ica_database *database, const char *sql)
 #define IMAGES_OF_FORMAT_18 WITH_TRAITS CORRECTED "duration_ms FROM main.images;"
 
 #define NO_DRAFTS    ", x'' AS drafts, 0 AS answers_stamp FROM main.groupings;"
-#define NO_GROUP_IDS ", x'' AS group_ids, 0 AS tells_merges FROM main.decisions;"
+#define NO_CONTENTS  ", x'' AS contents, x'' AS heirs FROM main.decisions;"
+#define NO_GROUP_IDS ", x'' AS group_ids, 0 AS tells_merges" NO_CONTENTS
 
 #define TEXTS_VIEW "CREATE TEMP VIEW group_texts AS SELECT *, '' AS label, 0 AS is_broad"
 
@@ -693,8 +698,11 @@ static enum ica_status adapt(const struct ica_database *database, struct ica_err
     static const char format_18_views[] =
         "CREATE TEMP VIEW IF NOT EXISTS groupings AS SELECT *" NO_DRAFTS
         "CREATE TEMP VIEW IF NOT EXISTS decisions AS SELECT *" NO_GROUP_IDS;
-    static const char format_19_views[] =
-        IMAGES_OF_FORMAT_18 ADD_ZERO("decisions", "tells_merges") ADD_ZERO("jobs", "is_known_only");
+    static const char format_19_views[] = IMAGES_OF_FORMAT_18 ADD_ZERO(
+        "jobs", "is_known_only") "CREATE TEMP VIEW IF NOT EXISTS decisions AS SELECT *, 0 AS "
+                                 "tells_merges" NO_CONTENTS;
+    static const char format_21_view[] =
+        "CREATE TEMP VIEW IF NOT EXISTS decisions AS SELECT *" NO_CONTENTS;
     enum ica_status status =
         ica_database_run(database, "PRAGMA temp_store = MEMORY; PRAGMA foreign_keys = OFF", err);
     status = status ? status : adapt_to_format_15(database, err);
@@ -710,8 +718,10 @@ static enum ica_status adapt(const struct ica_database *database, struct ica_err
     if (!status && !can_run(database, "SELECT inode FROM main.images LIMIT 0")) {
         status = ica_database_run(database, format_19_views, err);
     }
-    return status ? status
-                  : ica_database_run(database, ADD_ZERO("collections", "chosen_grouping"), err);
+    if (!status && !can_run(database, "SELECT chosen_grouping FROM main.collections LIMIT 0")) {
+        status = ica_database_run(database, ADD_ZERO("collections", "chosen_grouping"), err);
+    }
+    return status ? status : ica_database_run(database, format_21_view, err);
 }
 
 const struct ica_schema ica_collection_schema = {
@@ -721,7 +731,7 @@ const struct ica_schema ica_collection_schema = {
     .settings = settings,
     .upgrades = upgrades,
     .n_upgrades = ICA_ARRAY_LEN(upgrades),
-    .version = 20,
+    .version = 21,
     .adapt = adapt,
     .check_write = ica_job_lease_check,
 };
