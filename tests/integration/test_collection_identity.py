@@ -209,6 +209,25 @@ class Heirs(Watched):
         self.lose_originals()
         self.assertEqual(self.server.get(f"{self.collection}/albums/{album}")["images"], [self.ids[f"out/{n}.png"] for n in (2, 1, 0)])
 
+    def test_an_album_gets_the_heir_when_a_clean_up_is_undone_after_the_move(self):
+        def in_album():
+            names = self.server.names(self.collection)
+            return [names[image] for image in self.server.get(f"{self.collection}/albums/{album}")["images"]]
+
+        self.write([("kept.png", (self.photos / "in/0.png").read_bytes())])
+        self.ids = self.update()
+        album = self.decide("album-add", "in/0", "in/1", text="Trip")["album"]
+        self.decide("cull", "in/0", "kept", instead=[self.ids["kept.png"]] * 2)
+        self.command("clean-up", "family", "--move-to", self.folder / "aside")
+        self.assertEqual(in_album(), ["kept.png", "in/1.png"])
+        for verb, first in ("undo", "out/0.png"), ("redo", "kept.png"), ("undo", "out/0.png"):
+            self.command(verb, "family")
+            self.assertEqual(in_album(), [first, "in/1.png"])
+        self.decide("favourite", "in/2")  # now the clean-up cannot be redone
+        (self.photos / "out/0.png").unlink()
+        self.update()
+        self.assertEqual(in_album(), ["kept.png", "in/1.png"])
+
     def test_hiding_passes_and_can_be_undone_but_showing_does_not_pass(self):
         self.decide("hide", "in/1", "out/1")
         self.decide("hide", "in/1", on=False)

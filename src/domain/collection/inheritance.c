@@ -149,6 +149,23 @@ static bool differ(const int64_t a[], size_t n_a, const int64_t b[], size_t n_b)
     return n_a != n_b || (n_a > 0 && memcmp(a, b, n_a * sizeof *a) != 0);
 }
 
+/* A cull that gave an image's place in albums to a third one notes the heir, because an undo cannot
+ * give the place back to a file that has gone. Returns whether any heir is new. */
+static bool note_heirs(const struct walk *walk, struct ica_decision *cull, int64_t heirs[])
+{
+    bool has_changed = false;
+    for (size_t i = 0; i < cull->n_images; i++) {
+        int64_t noted = cull->heirs ? cull->heirs[i] : 0;
+        const struct image *holder = image_of(walk, noted ? noted : cull->images[i]);
+        bool is_passed =
+            noted ? holder->replaced_in < cull->number : holder->replaced_in == cull->number;
+        heirs[i] = holder->heir && is_passed ? holder->heir : noted;
+        has_changed |= heirs[i] != noted;
+    }
+    cull->heirs = has_changed ? heirs : cull->heirs;
+    return has_changed;
+}
+
 /* Change the lists of `decision` to new ones in `memory`. Returns whether any differs. */
 static bool pass_on(const struct walk *walk, struct ica_decision *decision,
                     struct ica_scratch *memory)
@@ -165,7 +182,8 @@ static bool pass_on(const struct walk *walk, struct ica_decision *decision,
             images[i] = is_kept ? old.images[i] : successor_of(walk, old.instead[i]);
         }
         decision->instead = images;
-        return differ(old.instead, old.n_images, images, old.n_images);
+        bool has_new_heirs = note_heirs(walk, decision, images + old.n_images);
+        return has_new_heirs || differ(old.instead, old.n_images, images, old.n_images);
     }
     if (old.kind == ICA_DECISION_LABEL || old.kind == ICA_DECISION_PLACE) {
         overrule(walk, &old);
@@ -207,10 +225,10 @@ enum ica_status ica_decisions_pass_on(const struct ica_decisions *decisions,
     for (size_t d = 0; d < decisions->n && !status; d++) {
         struct ica_decision decision = decisions->items[d];
         struct ica_scratch memory = {0};
-        if (decision.is_past || ica_decision_is_about_people(decision.kind)) {
+        if ((decision.is_past && !decision.heirs) || ica_decision_is_about_people(decision.kind)) {
             continue;
         }
-        decision.is_undone = false; /* it may be redone */
+        decision.is_undone = decision.is_past; /* the others may be redone */
         status = ica_user_albums_apply(&walk.albums, &decision, err);
         if (!status && pass_on(&walk, &decision, &memory)) {
             status = rewrite(context, &decision, err);

@@ -3,6 +3,7 @@
  * heir, takes its place in the log. The decisions keep their numbers, so undo works as before.
  *
  *   hiding, favourites, albums  the heir has what either of the two had
+ *   albums, if set aside        the kept file holds the place; the heir gets it after an undo
  *   classes, dates, places      they pass unless the heir has its own
  *   moves, covers               they pass unless a user keeps the heir in another group
  *   witnesses                   they pass only to an heir that was in the same group all along

@@ -70,14 +70,15 @@ static bool edit_images(struct ica_user_album *album, const struct ica_decision 
     return true;
 }
 
+/* `instead` has a number for each image of the cull, or 0 to leave it in its place. */
 static bool replace_set_aside(struct ica_user_album *album, const struct ica_decision *cull,
-                              struct ica_scratch *memory)
+                              const int64_t instead[], struct ica_scratch *memory)
 {
-    const struct marks keepers = marks_of(cull->instead, cull->n_images, memory);
+    const struct marks keepers = marks_of(instead, cull->n_images, memory);
     size_t n = 0;
     for (size_t i = 0; i < album->n; i++) {
         size_t k = ica_number_find(cull->images, cull->n_images, album->images[i]);
-        album->images[n] = k != SIZE_MAX && cull->instead[k] ? cull->instead[k] : album->images[i];
+        album->images[n] = k != SIZE_MAX && instead[k] ? instead[k] : album->images[i];
         bool *is_placed = mark_of(&keepers, album->images[n]);
         n += !is_placed || !*is_placed;
         if (is_placed) {
@@ -119,14 +120,12 @@ static bool edit(struct ica_user_albums *albums, const struct ica_decision *deci
 enum ica_status ica_user_albums_apply(struct ica_user_albums *albums,
                                       const struct ica_decision *decision, struct ica_error *err)
 {
-    if (decision->is_undone) {
-        return ICA_OK;
-    }
     struct ica_scratch memory = {0};
-    bool has_memory =
-        !ica_decision_is_about_album(decision->kind) || edit(albums, decision, &memory);
-    for (size_t a = 0; a < albums->n && decision->kind == ICA_DECISION_CULL && has_memory; a++) {
-        has_memory = replace_set_aside(&albums->items[a], decision, &memory);
+    bool edits = !decision->is_undone && ica_decision_is_about_album(decision->kind);
+    bool has_memory = !edits || edit(albums, decision, &memory);
+    const int64_t *instead = decision->is_undone ? decision->heirs : decision->instead;
+    for (size_t a = 0; a < albums->n && instead && has_memory; a++) {
+        has_memory = replace_set_aside(&albums->items[a], decision, instead, &memory);
         ica_scratch_clear(&memory);
     }
     ica_scratch_clear(&memory);

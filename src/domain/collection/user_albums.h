@@ -22,7 +22,7 @@ struct ica_user_albums {
 };
 
 /* Apply the next decision, of any kind. An image that a cull sets aside gives its place to the one
- * that is kept. Fails with ICA_ENOMEM. */
+ * that is kept, or to its heir if the cull is undone. Fails with ICA_ENOMEM. */
 enum ica_status ica_user_albums_apply(struct ica_user_albums *albums,
                                       const struct ica_decision *decision,
                                       struct ica_error *err) ICA_MUST_CHECK;
