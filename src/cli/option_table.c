@@ -220,8 +220,11 @@ const struct ica_option ica_options[] = {
     {.name = "accept", .type = ICA_OPTION_TEXT, INTO(accept), .commands = COLLECTIONS,
      .group = "Collections", .argument = "LIST",
      .flag_only = true,
-     .help = "set suggested photos aside: all takes those that are certain; a list of "
-             "duplicates,bursts,bad_shots also takes those worth a look. No file is moved"},
+     .help = "set aside the suggested photos that are certain: all, or those in a list of "
+             "duplicates,bursts,bad_shots. No file is moved"},
+    {.name = "include-uncertain", .type = ICA_OPTION_FLAG, INTO(include_uncertain),
+     .commands = COLLECTIONS, .group = "Collections",
+     .help = "let --accept also take the photos that are only worth a look, such as bad shots"},
     {.name = "move-to", .type = ICA_OPTION_TEXT, INTO(move_to), .commands = COLLECTIONS,
      .group = "Collections", .argument = "DIR",
      .flag_only = true,

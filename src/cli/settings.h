@@ -112,9 +112,10 @@ struct ica_settings {
     const char *split;       /* the only split of a dataset to export; "": all */
     bool drop_leaks;
     bool drop_duplicates;
-    bool rest;             /* duplicates: print only the redundant copies */
-    bool include_albums;   /* duplicates: copies in albums are redundant too */
-    const char *move_rest; /* folder to move redundant copies to; "": do not move */
+    bool rest;              /* duplicates: print only the redundant copies */
+    bool include_albums;    /* duplicates: copies in albums are redundant too */
+    bool include_uncertain; /* clean-up: --accept takes every suggestion */
+    const char *move_rest;  /* folder to move redundant copies to; "": do not move */
     enum ica_sidecar_names sidecar_names;
     enum ica_faces_switch faces;
     int text_mode;           /* enum ica_analysis_state, or ICA_TEXT_KEEP */

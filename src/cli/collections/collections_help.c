@@ -157,8 +157,8 @@ const struct ica_command_info ica_collections_subcommands[] = {
                  "  image-cluster-ai collections clean-up family --accept all\n"
                  "  image-cluster-ai collections clean-up family --move-to ~/set-aside\n"
                  "  image-cluster-ai collections clean-up family --move-back ~/set-aside\n",
-     .options = {{.name = "accept"}, {.name = "move-to"}, {.name = "move-back"},
-                 {.name = "move-catalogued"},
+     .options = {{.name = "accept"}, {.name = "include-uncertain"},
+                 {.name = "move-to"}, {.name = "move-back"}, {.name = "move-catalogued"},
                  {.name = "format", .help = "output format: table, json or csv"}}},
 
     {.name = "issues", .summary = "list blurred, dark, blank and foreign images",
