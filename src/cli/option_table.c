@@ -223,7 +223,7 @@ const struct ica_option ica_options[] = {
      .help = "set aside the suggested photos that are certain: all, or those in a list of "
              "duplicates,bursts,bad_shots. No file is moved"},
     {.name = "include-uncertain", .type = ICA_OPTION_FLAG, INTO(include_uncertain),
-     .commands = COLLECTIONS, .group = "Collections",
+     .commands = COLLECTIONS, .flag_only = true, .group = "Collections",
      .help = "let --accept also take the photos that are only worth a look, such as bad shots"},
     {.name = "move-to", .type = ICA_OPTION_TEXT, INTO(move_to), .commands = COLLECTIONS,
      .group = "Collections", .argument = "DIR",

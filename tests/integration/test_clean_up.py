@@ -173,7 +173,7 @@ class CleanUp(CollectionTest):
         self.assertEqual(self.command("duplicates", "photos", "--rest"), f"{SHARP}\n")
         self.assertIn(BURST[0], self.ask("bursts")["bursts"][0]["suggested"])
         for section in ("bursts", "duplicates", "bad_shots"):
-            self.command("clean-up", "photos", "--accept", section)
+            self.command("clean-up", "photos", "--accept", section, "--include-uncertain")
         self.assertEqual(self.exported(), {BURST[0], COPY, BLACK, OTHER})
         self.assertEqual(self.server.decide(self.path, kind="favourite").status, 400)
 
@@ -280,20 +280,21 @@ class CleanUp(CollectionTest):
         self.assertEqual((self.moved(), {path.name for path in self.photos.glob("IMG_1004.*")}), (set(), {OTHER, twin} | shared))
 
     def test_suggestions_are_accepted_by_section_and_undone(self):
-        def accept(sections):
-            summary = self.ask("clean-up", "--accept", sections)
+        def accept(*flags):
+            summary = self.ask("clean-up", "--accept", *flags)
             return summary["aside"]["images"], [tally["images"] for tally in summary["suggested"].values()]
 
         self.command("add", self.photos)
         everything = self.exported()
+        self.assertEqual(accept("bad_shots"), (0, [1, 2, 1]))  # no bad shot is certain
         self.assertEqual(accept("duplicates"), (1, [0, 2, 1]))  # the copy's burst stays open
-        self.assertEqual(accept("bursts,bad_shots"), (4, [0, 0, 0]))
+        self.assertEqual(accept("bursts,bad_shots", "--include-uncertain"), (4, [0, 0, 0]))
         self.assertEqual(self.exported(), {SHARP, OTHER})
         self.command("undo", "photos")
         self.command("undo", "photos")
         self.assertEqual(self.exported(), everything)
         (self.photos / SHARP).unlink()
-        self.assertEqual(accept("bursts")[0], 0)
+        self.assertEqual(accept("bursts", "--include-uncertain")[0], 0)
 
     def test_the_api_and_the_command_line_agree(self):
         self.start()
@@ -314,13 +315,13 @@ class CleanUp(CollectionTest):
         self.write([("DSCF1.RAF", b"FUJIFILMCCD-RAW 0201".ljust(84, b"\0") + struct.pack(">II", 92, len(self.dark)) + self.dark)])
         self.command("add", self.photos)
         self.assertEqual({image["path"]: image["quality"]["flags"] for image in self.ask("issues")["images"]}["DSCF1.RAF"], ["dark"])
-        self.command("clean-up", "photos", "--accept", "bad_shots")
+        self.command("clean-up", "photos", "--accept", "bad_shots", "--include-uncertain")
         self.assertEqual(self.exported(), {*BURST, COPY, OTHER, "DSCF1.RAF"})
 
     def test_earlier_choices_stand_when_a_burst_grows(self):
         self.start()
         self.cull({BURST[0]: BURST[0], SHARP: BURST[0], COPY: BURST[0]})
-        self.command("clean-up", "photos", "--accept", "bursts")
+        self.command("clean-up", "photos", "--accept", "bursts", "--include-uncertain")
         self.assertEqual(self.exported(), {BURST[0], OTHER, BLACK})
 
     def test_dismissed_flags_and_set_aside_photos_leave_the_lists(self):
@@ -343,7 +344,7 @@ class CleanUp(CollectionTest):
         self.assertEqual([self.server.decide(self.path, kind="cull", **members).status for members in wrong], [422, 400, 400, 400, 400])
         self.assertEqual(self.server.get(self.path + "/decisions")["decisions"], [])
         for flags in (("--move-to", self.photos / "aside"), ("--move-to", self.aside, "--move-back", self.aside), ("--rest",),
-                      ("--accept", "bursts,"), ("--accept", "all", "--move-to", self.aside)):
+                      ("--accept", "bursts,"), ("--include-uncertain",), ("--accept", "all", "--move-to", self.aside)):
             self.assertEqual(self.run_command("clean-up", "photos", *flags).returncode, 2, flags)
 
 

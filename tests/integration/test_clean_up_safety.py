@@ -105,8 +105,9 @@ class Safety(CollectionTest):
     def add(self):
         self.command("add", self.photos, "--describer", "none")
 
-    def moved(self, accept="all"):
-        self.command("clean-up", "photos", "--accept", accept)
+    def moved(self, sections=""):
+        """What moves after accepting the certain suggestions, or every one in `sections`."""
+        self.command("clean-up", "photos", "--accept", sections or "all", *(["--include-uncertain"] if sections else []))
         self.command("clean-up", "photos", "--move-to", self.folder / "aside")
         return {path.name for path in (self.folder / "aside").rglob("*.jpg")}
 
@@ -343,7 +344,7 @@ class Safety(CollectionTest):
         self.write_smaller_copies()
         self.write((path, self.picture("mug")) for path in ("2021/a.jpg", "Wedding/a.jpg"))
         self.add()
-        self.command("clean-up", "photos", "--accept", "duplicates")
+        self.command("clean-up", "photos", "--accept", "duplicates", "--include-uncertain")
         database = sqlite3.connect(self.store / "collections.db", isolation_level=None)
         self.addCleanup(database.close)
         database.execute("UPDATE decisions SET text = 'suggested'")

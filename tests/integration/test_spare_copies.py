@@ -63,7 +63,7 @@ class SpareCopies(CollectionTest):
     def assert_only_spare(self, *spare):
         self.assertEqual(self.paths("duplicates", "--rest"), set(spare))
         self.assertEqual(self.paths("changes", "--drop-duplicates"), set(spare))
-        self.command("clean-up", "photos", "--accept", "duplicates")
+        self.command("clean-up", "photos", "--accept", "duplicates", "--include-uncertain")
         self.command("clean-up", "photos", "--move-to", self.out)
         self.assertEqual(set(files_in(self.out)) - {".image-cluster-ai.moves"}, set(spare))
 

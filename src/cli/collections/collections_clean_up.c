@@ -78,7 +78,7 @@ static void print_next_steps(const struct ica_collection_command *command,
     }
     if (n_suggested > n_certain) {
         ica_complain("check those worth a look under \"Review\" on the web page "
-                     "(`image-cluster-ai serve`)");
+                     "(`image-cluster-ai serve`), or accept them unseen with --include-uncertain");
     }
     if (summary->aside.n_images > 0 && *command->snapshot->collection.folder) {
         ica_complain(
@@ -114,18 +114,18 @@ static enum ica_status summarize(const struct ica_collection_command *command,
 
 /* ---- Accepting suggestions ---- */
 
-/* "all" accepts only the certain suggestions; naming a section accepts all of its suggestions. */
 static enum ica_status accept_suggestions(const struct ica_collection_command *command,
                                           const struct ica_snapshot *snapshot, unsigned sections,
                                           struct ica_error *err)
 {
-    bool only_certain = strcmp(command->settings->accept, "all") == 0;
+    bool only_certain = !command->settings->include_uncertain;
     bool is_decided = false;
     struct ica_clean_up plan;
     struct ica_snapshot *now = NULL;
     enum ica_status status = make_plan(&plan, command, snapshot, only_certain, err);
-    status =
-        status ? status : ica_clean_up_accept(&plan, only_certain ? 0 : sections, &is_decided, err);
+    status = status ? status
+                    : ica_clean_up_accept(&plan, sections, only_certain ? 0 : sections, &is_decided,
+                                          err);
     if (!status && !command->settings->quiet) {
         if (is_decided) {
             ica_complain("%s`collections undo %s` undoes this",
@@ -167,6 +167,9 @@ static enum ica_status check_options(const struct ica_settings *settings, unsign
         return ica_error_set(
             err, ICA_EINVALID,
             "collections clean-up takes one of --accept, --move-to and --move-back.");
+    }
+    if (settings->include_uncertain && !*settings->accept) {
+        return ica_error_set(err, ICA_EINVALID, "--include-uncertain needs --accept.");
     }
     return !*settings->accept ||
                    ica_choice_list_read(ica_clean_up_sections, "all", settings->accept, accepted)

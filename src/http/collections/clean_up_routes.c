@@ -83,8 +83,9 @@ enum MHD_Result ica_http_clean_up_accept_reply(struct ica_http_request *request)
     struct job job;
     bool is_decided = false;
     enum ica_status status = start(&job, request, collection.id, true);
-    status =
-        status ? status : ica_clean_up_accept(&job.plan, whole_sections, &is_decided, &job.error);
+    status = status ? status
+                    : ica_clean_up_accept(&job.plan, ICA_ALL_CLEAN_UP_SECTIONS, whole_sections,
+                                          &is_decided, &job.error);
     status = status
                  ? status
                  : ica_collection_read(ica_collections_config(job.plan.collections)->store,

@@ -8,7 +8,8 @@
 #include "application/collections/collections.h"
 #include "domain/dataset/dataset.h"
 
-#define ICA_NO_KEEPER SIZE_MAX
+#define ICA_NO_KEEPER             SIZE_MAX
+#define ICA_ALL_CLEAN_UP_SECTIONS ((1U << ICA_N_CLEAN_UP_SECTIONS) - 1)
 
 /* The text of a decision that accepts suggestions. Up to version 0.4.0, which wrote the second one,
  * smaller copies and those in albums counted as certain. */
@@ -94,11 +95,12 @@ enum ica_status ica_clean_up_summarize(const struct ica_clean_up *plan,
                                        struct ica_clean_up_summary *out,
                                        struct ica_error *err) ICA_MUST_CHECK;
 
-/* Set aside, in one decision, what has been verified as certain, and all that is suggested in the
- * sections that have a bit in `whole_sections`. `*is_decided` is false if there was nothing to
- * decide. Fails like ica_collections_edit(). */
-enum ica_status ica_clean_up_accept(const struct ica_clean_up *plan, unsigned whole_sections,
-                                    bool *is_decided, struct ica_error *err) ICA_MUST_CHECK;
+/* Set aside, in one decision, what has been verified as certain in `sections`, and all that is
+ * suggested in those of them that are `whole_sections`; both have a bit for each. `*is_decided` is
+ * false if there was nothing to decide. Fails like ica_collections_edit(). */
+enum ica_status ica_clean_up_accept(const struct ica_clean_up *plan, unsigned sections,
+                                    unsigned whole_sections, bool *is_decided,
+                                    struct ica_error *err) ICA_MUST_CHECK;
 
 /* Apply today's rules to what was set aside as ICA_ACCEPTED_UNCHECKED. `out` has a question and a
  * file per image; the question is empty unless the image was in doubt. Otherwise like

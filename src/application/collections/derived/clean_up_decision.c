@@ -84,8 +84,9 @@ static void accept_question(const struct ica_snapshot *snapshot,
     }
 }
 
-enum ica_status ica_clean_up_accept(const struct ica_clean_up *plan, unsigned whole_sections,
-                                    bool *is_decided, struct ica_error *err)
+enum ica_status ica_clean_up_accept(const struct ica_clean_up *plan, unsigned sections,
+                                    unsigned whole_sections, bool *is_decided,
+                                    struct ica_error *err)
 {
     const struct ica_snapshot *snapshot = plan->snapshot;
     size_t n = snapshot->images->n;
@@ -100,7 +101,9 @@ enum ica_status ica_clean_up_accept(const struct ica_clean_up *plan, unsigned wh
                             .may_omit_keepers = true};
     for (size_t q = 0; q < plan->n_questions && !scratch.failed; q++) {
         const struct ica_question *question = &plan->questions[q];
-        accept_question(snapshot, question, whole_sections >> question->section & 1U, outcomes);
+        if (sections >> question->section & 1U) {
+            accept_question(snapshot, question, whole_sections >> question->section & 1U, outcomes);
+        }
     }
     for (size_t i = 0; i < n && !scratch.failed; i++) {
         size_t keeper = outcomes[i].keeper;
