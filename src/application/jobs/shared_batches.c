@@ -27,6 +27,7 @@
 
 /* Points into itself, and into the bytes that it was decoded from. */
 struct batch_tasks {
+    int64_t first_new; /* as in struct ica_image_intake */
     struct ica_image_task items[ICA_IMAGE_CHUNK];
     size_t n;
     struct ica_task_parts {
@@ -82,6 +83,7 @@ static void put_image(struct ica_writer *writer, const struct ica_collection_ima
         put_text(writer, image->sha256);
         put_number(writer, (int64_t)image->size_bytes);
         put_number(writer, image->mtime_ns);
+        put_number(writer, image->info.width); /* tells whether it was ever decoded */
         put_text(writer, image->tags ? image->tags : "");
         put_text(writer, image->sidecar.sha256);
         put_number(writer, image->sidecar.naming);
@@ -89,10 +91,12 @@ static void put_image(struct ica_writer *writer, const struct ica_collection_ima
 }
 
 /* Append up to ICA_IMAGE_CHUNK shareable tasks to `out`. Fails with ICA_ETOOLARGE or ICA_ENOMEM. */
-static enum ica_status batch_tasks_encode(const struct ica_image_task tasks[], size_t n,
+static enum ica_status batch_tasks_encode(const struct ica_image_intake *intake,
+                                          const struct ica_image_task tasks[], size_t n,
                                           struct ica_buffer *out, struct ica_error *err)
 {
     struct ica_writer writer = {.buffer = out, .err = err};
+    put_number(&writer, intake->first_new);
     for (const struct ica_image_task *task = tasks; task < tasks + n; task++) {
         put_image(&writer, task->known);
         put_file(&writer, task->file);
@@ -165,6 +169,7 @@ static const struct ica_collection_image *get_image(struct reader *reader,
     (void)snprintf(image->sha256, sizeof image->sha256, "%s", get_text(reader));
     image->size_bytes = (uint64_t)get_number(reader);
     image->mtime_ns = get_number(reader);
+    image->info.width = (uint32_t)get_number(reader);
     image->tags = get_text(reader);
     (void)snprintf(image->sidecar.sha256, sizeof image->sidecar.sha256, "%s", get_text(reader));
     image->sidecar.naming = (enum ica_sidecar_naming)get_number(reader);
@@ -176,6 +181,7 @@ static enum ica_status batch_tasks_decode(const struct ica_buffer *bytes, struct
                                           struct ica_error *err)
 {
     struct reader reader = {.next = (char *)bytes->data, .left = bytes->size};
+    out->first_new = get_number(&reader);
     while (reader.left > 0 && !reader.is_damaged && out->n < ICA_IMAGE_CHUNK) {
         struct ica_task_parts *parts = &out->parts[out->n];
         struct ica_image_task *task = &out->items[out->n++];
@@ -218,6 +224,7 @@ static enum ica_status run_batch(struct ica_image_intake *intake, const struct i
     intake->batch = batch->id;
     enum ica_status status = batch_tasks_decode(&batch->tasks, tasks, err);
     if (!status) {
+        intake->first_new = tasks->first_new;
         status = ica_image_chunks_take(intake, tasks->items, tasks->n, err);
     }
     free(tasks);
@@ -245,7 +252,8 @@ static enum ica_status publish(const struct sharing *sharing, const struct ica_i
     for (size_t i = 0, first = 0; i < n && !status; first += batches[i++].n_tasks) {
         batches[i].n_tasks = ica_size_min(i == 0 ? FIRST_BATCH : ICA_IMAGE_CHUNK, n_tasks - first);
         ica_buffer_init(&batches[i].tasks, MAX_BATCH_BYTES);
-        status = batch_tasks_encode(tasks + first, batches[i].n_tasks, &batches[i].tasks, err);
+        status = batch_tasks_encode(sharing->intake, tasks + first, batches[i].n_tasks,
+                                    &batches[i].tasks, err);
     }
     if (!status) {
         status = sharing->store->ops->add_batches(sharing->store, sharing->lease->job,

@@ -69,6 +69,7 @@ struct ica_image_intake {
     struct ica_image_folder *folder; /* NULL for uploads */
     const struct ica_monitor *monitor;
     bool feeds_siglip; /* as in struct ica_run_options */
+    int64_t first_new; /* the collection's next image number when the update began */
     int64_t batch;     /* the job batch that the next chunk completes; 0: none */
     size_t done;       /* images processed, out of `total` */
     size_t total;
