@@ -126,6 +126,10 @@ struct ica_collection_store_ops {
                               const struct ica_model *model, ica_visit_image *visit, void *context,
                               struct ica_error *err);
 
+    /* Like `images` for any model, but only the hidden ones, also those whose files have gone. */
+    enum ica_status (*hidden_images)(struct ica_collection_store *self, const char *id,
+                                     ica_visit_image *visit, void *context, struct ica_error *err);
+
     /* Visit the features computed by `model`, ordered by image number: for the `n` images `which`
      * (ascending), or for all if NULL. Skips features whose length does not match the model. If
      * `model` is NULL, gives only the miniatures of `which`, from any model. */

@@ -50,6 +50,7 @@ struct findings {
     struct notice outdated;
     struct ica_number_list stale; /* owned: the indices of all outdated images */
     struct notice twins;
+    struct notice like_hidden;
     size_t n_private;
     bool may_hide_more; /* an update may hide an image that is visible now */
 };
@@ -107,6 +108,9 @@ static enum ica_status inspect(const struct ica_collection_command *command,
         const struct ica_collection_image *image = &snapshot->images->items[i];
         out->n_private +=
             !list && image->is_hidden && (image->info.facts.traits & ICA_TRAIT_PRIVATE);
+        if (!list && image->is_hidden && (image->info.facts.traits & ICA_TRAIT_LIKE_HIDDEN)) {
+            note(&out->like_hidden, image);
+        }
         if (image->is_hidden ||
             (list ? ica_number_find(listed.items, listed.n, image->number) == SIZE_MAX
                   : snapshot->marks[i].is_aside)) {
@@ -217,6 +221,10 @@ enum ica_status ica_export_check(struct ica_collection_command *command, ica_lis
     }
     status = status ? status : leave_out(command, &found, err);
     free(found.stale.items);
+    if (!status && !command->settings->quiet) {
+        tell(&found.like_hidden, "skipped the likely copies and edits of hidden photos, until you "
+                                 "unhide them on the web page");
+    }
     if (!status) {
         ica_skipped_tell_private(command->settings->quiet ? 0 : found.n_private);
         tell(&found.twins,

@@ -190,9 +190,9 @@ size_t ica_witnesses_choose(const int64_t images[], size_t n, int64_t out[ICA_MA
 /* ---- Hidden images ---- */
 
 /* Replay the decisions over `is_hidden`, which is indexed by image number and on entry marks the
- * private photos and the members of hidden groups. An image that was hidden with its group stays
- * hidden whatever becomes of the group, until a user shows it or moves it out. False when out of
- * memory. */
+ * photos with ICA_HIDING_TRAITS and the members of hidden groups. An image that was hidden with its
+ * group stays hidden whatever becomes of the group, until a user shows it or moves it out. False
+ * when out of memory. */
 bool ica_decisions_mark_hidden(const struct ica_decisions *decisions, bool is_hidden[], size_t n);
 
 /* ---- Manual corrections to the dates and places of photos ---- */

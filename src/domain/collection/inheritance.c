@@ -215,6 +215,10 @@ enum ica_status ica_decisions_pass_on(const struct ica_decisions *decisions,
         walk.images[successions[i].image] = (struct image){.heir = successions[i].heir,
                                                            .is_apart = successions[i].is_apart,
                                                            .was_apart = successions[i].was_apart};
+        walk.images[successions[i].image].switches =
+            successions[i].starts_hidden ? bit(ICA_DECISION_HIDE) : 0;
+        walk.images[successions[i].heir].switches =
+            successions[i].heir_starts_hidden ? bit(ICA_DECISION_HIDE) : 0;
     }
     for (size_t d = 0; d < decisions->n; d++) {
         if (!decisions->items[d].is_undone) {

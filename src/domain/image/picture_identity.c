@@ -81,7 +81,7 @@ static double colour_gap(const struct ica_miniature *a, const struct ica_miniatu
     return hypot(mean_colour(a, 0) - mean_colour(b, 0), mean_colour(a, 1) - mean_colour(b, 1));
 }
 
-static bool is_plain(const struct ica_miniature *miniature)
+bool ica_picture_is_plain(const struct ica_miniature *miniature)
 {
     return ica_picture_tone(miniature).deviation < MIN_DEVIATION;
 }
@@ -115,7 +115,7 @@ double ica_picture_distance(const struct ica_miniature *a, const struct ica_mini
          orientation < ICA_N_TURNS && least > 0 && colours <= MAX_COLOUR_GAP; orientation++) {
         least = fmin(least, distance_at(a, b, orientation));
     }
-    bool is_near = least <= MAX_MEAN_GAP && (least + colours <= 0 || !is_plain(a));
+    bool is_near = least <= MAX_MEAN_GAP && (least + colours <= 0 || !ica_picture_is_plain(a));
     return is_near ? least : HUGE_VAL;
 }
 
@@ -318,7 +318,7 @@ double ica_picture_edit_score(const struct ica_miniature *a, const struct ica_mi
     if (have_opposite_colours(a, b)) {
         return -1;
     }
-    if (is_plain(a) && is_plain(b)) {
+    if (ica_picture_is_plain(a) && ica_picture_is_plain(b)) {
         return colour_gap(a, b) <= MAX_PLAIN_GAP;
     }
     for (unsigned i = 0; i < 2 * ICA_N_TURNS && best < GOOD_SCORE; i++) {

@@ -36,6 +36,9 @@ struct ica_picture_tone ica_picture_tone(const struct ica_miniature *miniature);
 
 bool ica_picture_tones_match(struct ica_picture_tone a, struct ica_picture_tone b);
 
+/* Whether it has too little contrast to be recognised by anything but its colour. */
+bool ica_picture_is_plain(const struct ica_miniature *miniature);
+
 /* The mean difference in brightness: 0 if only metadata changed, a little after encoding again, and
  * infinity if anything visible differs. */
 double ica_picture_distance(const struct ica_miniature *a, const struct ica_miniature *b);

@@ -198,8 +198,12 @@ enum ica_status ica_images_store_with_heirs(struct ica_collections *collections,
     for (const struct relative *one = relatives, *best = one; one < relatives + n; one++) {
         best = strcmp(best->image->sha256, one->image->sha256) == 0 ? best : one;
         if (one->state == LEAVING && best->state != LEAVING) {
-            successions[change.n_successions++] =
-                (struct ica_succession){.image = one->image->number, .heir = best->image->number};
+            successions[change.n_successions++] = (struct ica_succession){
+                .image = one->image->number,
+                .heir = best->image->number,
+                .starts_hidden = one->image->info.facts.traits & ICA_HIDING_TRAITS,
+                .heir_starts_hidden = best->image->info.facts.traits & ICA_HIDING_TRAITS,
+            };
         }
     }
     for (size_t g = 0; now && change.n_successions > 0 && !status && g < now->groupings->n; g++) {

@@ -9,6 +9,7 @@
 #include <string.h>
 
 #include "application/collections/collection_images.h"
+#include "application/collections/update/hidden_edits.h"
 #include "application/folders/outside_facts.h"
 #include "base/memory.h"
 #include "base/text.h"
@@ -380,6 +381,21 @@ static enum ica_status embed(struct chunk *chunk, const struct ica_image_task ta
     return status ? status : tag(chunk, err);
 }
 
+/* Only a picture that is decoded for the first time can be hidden for its looks: users have had
+ * their chance to hide the others. */
+static enum ica_status mark_hidden_edits(struct chunk *chunk, struct ica_error *err)
+{
+    struct ica_image_entry *first_seen[ICA_IMAGE_CHUNK];
+    size_t n = 0;
+    for (size_t i = 0; i < chunk->n; i++) {
+        const struct ica_collection_image *known = chunk->slots[i].task->known;
+        if (chunk->entries[i].features && (!known || known->info.width == 0)) {
+            first_seen[n++] = &chunk->entries[i];
+        }
+    }
+    return ica_hidden_edits_mark(chunk->intake, first_seen, n, err);
+}
+
 static enum ica_status offload_previews(struct chunk *chunk, struct ica_blob_store *blobs,
                                         struct ica_error *err)
 {
@@ -445,6 +461,7 @@ static enum ica_status process_chunk(struct ica_image_intake *intake,
     chunk->engine = config->engine;
     chunk->model = &config->engine->embedder->model;
     enum ica_status status = embed(chunk, tasks, n, err);
+    status = status ? status : mark_hidden_edits(chunk, err);
     if (!status && config->offloads_previews) {
         status = offload_previews(chunk, config->blobs, err);
     }

@@ -17,7 +17,7 @@
 #define BATCH_BYTES     ((size_t)64 << 20) /* a batch ends once it is this large */
 #define BURST_S         600 /* dates that differ by more were corrected, or are unrelated */
 #define MIN_EDIT_SCORE  0.7
-#define MIN_DATED_SCORE 0.4 /* replaces MIN_EDIT_SCORE if the capture times are equal */
+#define MIN_DATED_SCORE 0.4 /* is enough if the capture times are equal */
 
 struct stored {
     const struct ica_collection_image *image;
@@ -100,20 +100,29 @@ static void claim(struct probe *probe, enum ica_claim_kind kind, double distance
     probe->is_out_of_memory |= ica_claims_add(&probe->claims, &candidate, NULL) != ICA_OK;
 }
 
+bool ica_may_be_edit(const struct ica_image_info *stored, const struct ica_miniature *before,
+                     const struct ica_image_info *info, const struct ica_miniature *now,
+                     double min_score)
+{
+    int64_t gap_s = date_gap_s(stored, info);
+    struct ica_miniature loaded;
+    if (is_burst(gap_s) || !ica_miniature_load(before, &loaded)) {
+        return !is_burst(gap_s);
+    }
+    double score = ica_picture_edit_score(&loaded, now);
+    ica_miniature_clear(&loaded);
+    return score >= (gap_s == 0 ? MIN_DATED_SCORE : min_score);
+}
+
 /* Whether the decoded file is an edit of the image that was at its path. */
 static bool is_edit(const struct stored *stored, const struct ica_decoded *decoded)
 {
     const struct ica_image_info *before = &stored->image->info;
-    int64_t gap_s = date_gap_s(before, &decoded->info);
-    struct ica_miniature miniature;
-    if (is_burst(gap_s) || !ica_miniature_load(&stored->miniature, &miniature)) {
-        return !is_burst(gap_s);
-    }
-    double score = ica_picture_edit_score(&miniature, &decoded->miniature);
-    ica_miniature_clear(&miniature);
     bool is_resized =
         before->width != decoded->info.width || before->height != decoded->info.height;
-    return gap_s == 0 ? is_resized || score >= MIN_DATED_SCORE : score >= MIN_EDIT_SCORE;
+    return (is_resized && date_gap_s(before, &decoded->info) == 0) ||
+           ica_may_be_edit(before, &stored->miniature, &decoded->info, &decoded->miniature,
+                           MIN_EDIT_SCORE);
 }
 
 /* Returns whether some image is much like the file, but none has exactly its picture. */

@@ -39,6 +39,13 @@ struct ica_unmatched {
 enum ica_status ica_claims_add(struct ica_claims *claims, const struct ica_claim *claim,
                                struct ica_error *err) ICA_MUST_CHECK;
 
+/* Whether a picture may be an edit of a stored one, by their miniatures and capture times. Unless
+ * those are equal, ica_picture_edit_score() must reach `min_score`. `now` has its samples in
+ * memory. If those of `before` cannot be read, only the times count. */
+bool ica_may_be_edit(const struct ica_image_info *stored, const struct ica_miniature *before,
+                     const struct ica_image_info *info, const struct ica_miniature *now,
+                     double min_score);
+
 /* Decode the files, compare them with the stored miniatures of the images, and add the claims by
  * picture and by path. ICA_ECANCELLED, ICA_ENOMEM, and what the store fails with. */
 enum ica_status ica_claims_by_picture(struct ica_claims *claims,

@@ -351,11 +351,11 @@ static enum ica_status update_hidden(struct update *update,
     enum ica_decision_kind kind = update->decision ? update->decision->kind : ICA_DECISION_UNSET;
     bool may_change =
         update->has_decisions || kind == ICA_DECISION_HIDE || kind == ICA_DECISION_GATHER;
-    /* A private photo is hidden at once, even in the middle of an import. */
+    /* Traits hide a photo at once, even in the middle of an import. */
     bool hides = change->n_successions > 0;
     for (size_t i = 0; i < change->n_images; i++) {
         const struct ica_collection_image *image = &change->images[i].image;
-        hides |= (image->info.facts.traits & ICA_TRAIT_PRIVATE) && !image->is_hidden;
+        hides |= (image->info.facts.traits & ICA_HIDING_TRAITS) && !image->is_hidden;
     }
     int64_t n_hidings = 0;
     enum ica_status status =

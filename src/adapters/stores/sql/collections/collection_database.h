@@ -59,6 +59,10 @@ enum ica_status ica_collection_read_images(const struct ica_database *database, 
                                            const struct ica_model *model, ica_visit_image *visit,
                                            void *context, struct ica_error *err) ICA_MUST_CHECK;
 
+enum ica_status ica_collection_read_hidden(const struct ica_database *database, const char *id,
+                                           ica_visit_image *visit, void *context,
+                                           struct ica_error *err) ICA_MUST_CHECK;
+
 /* Miniatures (tiny copies for comparing near-duplicates) are loaded on demand from `shelf`, by the
  * image's row id. */
 enum ica_status ica_collection_read_features(const struct ica_database *database, const char *id,

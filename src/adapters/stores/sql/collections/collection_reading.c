@@ -93,14 +93,10 @@ bool ica_collection_read_image(struct ica_statement *row, struct ica_collection_
 #define SELECT_IMAGES ICA_SQL_SELECT_IMAGE
 #define IN_COLLECTION " FROM images WHERE collection = ?1 ORDER BY number"
 
-enum ica_status ica_collection_read_images(const struct ica_database *database, const char *id,
-                                           const struct ica_model *model, ica_visit_image *visit,
-                                           void *context, struct ica_error *err)
+static enum ica_status visit_images(const struct ica_database *database, const struct ica_sql *sql,
+                                    ica_visit_image *visit, void *context, struct ica_error *err)
 {
-    const struct ica_sql sql = with_model(model ? SELECT_IMAGES " AND" OF_MODEL IN_COLLECTION
-                                                : SELECT_IMAGES IN_COLLECTION,
-                                          id, model);
-    struct ica_cursor rows = ica_cursor_stream(database, &sql, err);
+    struct ica_cursor rows = ica_cursor_stream(database, sql, err);
     while (ica_cursor_next(&rows)) {
         struct ica_collection_image image;
         rows.status = ica_collection_read_image(rows.row, &image)
@@ -108,6 +104,27 @@ enum ica_status ica_collection_read_images(const struct ica_database *database, 
                           : ica_collection_damaged(database, err);
     }
     return ica_cursor_close(&rows);
+}
+
+enum ica_status ica_collection_read_images(const struct ica_database *database, const char *id,
+                                           const struct ica_model *model, ica_visit_image *visit,
+                                           void *context, struct ica_error *err)
+{
+    const struct ica_sql sql = with_model(model ? SELECT_IMAGES " AND" OF_MODEL IN_COLLECTION
+                                                : SELECT_IMAGES IN_COLLECTION,
+                                          id, model);
+    return visit_images(database, &sql, visit, context, err);
+}
+
+enum ica_status ica_collection_read_hidden(const struct ica_database *database, const char *id,
+                                           ica_visit_image *visit, void *context,
+                                           struct ica_error *err)
+{
+    const struct ica_sql sql = {
+        SELECT_IMAGES " FROM images WHERE collection = ?1 AND number IN"
+                      " (SELECT image FROM hidden_images WHERE collection = ?1) ORDER BY number",
+        {ICA_AS_TEXT(id)}};
+    return visit_images(database, &sql, visit, context, err);
 }
 
 void ica_collection_iso_date(const char *taken_at, char out[ICA_TAKEN_AT_SIZE])

@@ -151,6 +151,15 @@ static enum ica_status images(struct ica_collection_store *self, const char *id,
     return ica_pool_give_back(pool_of(self), database, status);
 }
 
+static enum ica_status hidden_images(struct ica_collection_store *self, const char *id,
+                                     ica_visit_image *visit, void *context, struct ica_error *err)
+{
+    const struct ica_database *database;
+    enum ica_status status = ica_pool_take(pool_of(self), ICA_CONNECTION_READ, &database, err);
+    status = status ? status : ica_collection_read_hidden(database, id, visit, context, err);
+    return ica_pool_give_back(pool_of(self), database, status);
+}
+
 static enum ica_status features(struct ica_collection_store *self, const char *id,
                                 const struct ica_model *model, const int64_t which[], size_t n,
                                 ica_visit_features *visit, void *context, struct ica_error *err)
@@ -268,6 +277,7 @@ static const struct ica_collection_store_ops ops = {
     .create = create,
     .remove = remove_collection,
     .images = images,
+    .hidden_images = hidden_images,
     .features = features,
     .preview = preview,
     .query = query,

@@ -312,18 +312,18 @@ static enum ica_status rewrite_decision(void *context, const struct ica_decision
                   : update_corrections(in->database, in->id, decision->number, &corrects, err);
 }
 
-/* Give the heirs the decisions of their images, and the trait that hides one without a decision. */
+/* Give the heirs the decisions of their images, and the traits that hide one without a decision. */
 static enum ica_status pass_on(const struct ica_database *database, const char *id,
                                const struct ica_collection_change *change, struct ica_error *err)
 {
-    const struct ica_sql sql = {
-        "UPDATE images SET traits = traits | ?4" OF_IMAGE
-        " AND (SELECT traits & ?4 FROM images WHERE collection = ?1 AND number = ?3) <> 0",
-        {ICA_AS_TEXT(id)}};
+    const struct ica_sql sql = {"UPDATE images SET traits = traits |"
+                                " coalesce((SELECT traits & ?4 FROM images WHERE collection = ?1 "
+                                "AND number = ?3), 0)" OF_IMAGE,
+                                {ICA_AS_TEXT(id)}};
     struct ica_cursor update = ica_cursor_open(database, &sql, err);
     for (size_t i = 0; i < change->n_successions; i++) {
         ICA_ENQUEUE(&update, 2, ICA_AS_INT(change->successions[i].heir),
-                    ICA_AS_INT(change->successions[i].image), ICA_AS_INT(ICA_TRAIT_PRIVATE));
+                    ICA_AS_INT(change->successions[i].image), ICA_AS_INT(ICA_HIDING_TRAITS));
     }
     struct ica_decisions decisions = {0};
     enum ica_status status = ica_cursor_close(&update);

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Keeps the table of hidden images in step with the decisions, the groups and private photos. */
+/* Keeps the table of hidden images in step with the decisions, the groups and the traits. */
 
 #include "adapters/stores/sql/collections/assignments.h"
 #include "adapters/stores/sql/collections/collection_database.h"
@@ -50,9 +50,9 @@ enum ica_status ica_hidden_images_update(const struct ica_database *database, co
     const struct ica_sql highest = {"SELECT max(number) FROM images WHERE collection = ?1",
                                     {ICA_AS_TEXT(id)}};
     const struct ica_sql members = {ICA_SQL_FOR(database, IN_HIDDEN_GROUPS), {ICA_AS_TEXT(id)}};
-    const struct ica_sql private_photos = {
+    const struct ica_sql by_traits = {
         "SELECT number FROM images WHERE collection = ?1 AND (traits & ?2) <> 0",
-        {ICA_AS_TEXT(id), ICA_AS_INT(ICA_TRAIT_PRIVATE)}};
+        {ICA_AS_TEXT(id), ICA_AS_INT(ICA_HIDING_TRAITS)}};
     const struct ica_sql stored = {"SELECT image FROM hidden_images WHERE collection = ?1",
                                    {ICA_AS_TEXT(id)}};
     const struct ica_sql hide = {"INSERT INTO hidden_images VALUES (?1, ?2)", {ICA_AS_TEXT(id)}};
@@ -70,7 +70,7 @@ enum ica_status ica_hidden_images_update(const struct ica_database *database, co
     }
     status = status ? status : ica_sql_run(database, &stored, set_flag, &before, err);
     status = status ? status : ica_sql_run(database, &members, set_flag, &now, err);
-    status = status ? status : ica_sql_run(database, &private_photos, set_flag, &now, err);
+    status = status ? status : ica_sql_run(database, &by_traits, set_flag, &now, err);
     if (!status && !ica_decisions_mark_hidden(decisions, now.items, n)) {
         status = ica_error_nomem(err, "the hidden images");
     }

@@ -76,9 +76,9 @@ static enum ica_status prepare_insert(const struct ica_database *database, bool 
         const char *column = field->column;
         ica_write(text, ", %s = CASE WHEN %s THEN images.%s ELSE excluded.%s END", column,
                   stays[field->correction], column, column);
-        /* A photo stays private when it is moved without its sidecar. */
+        /* A photo stays hidden when it is edited, or moved without its sidecar. */
         if (strcmp(column, "traits") == 0) {
-            ica_write(text, " | (images.traits & %d)", ICA_TRAIT_PRIVATE);
+            ica_write(text, " | (images.traits & %d)", ICA_HIDING_TRAITS);
         }
     }
     ICA_WRITE_WITH(text, ica_database_prepare(database, ica_buffer_text(&sql), out, err));
