@@ -25,6 +25,13 @@ struct ica_outlier_hit {
     double atypicality;
 };
 
+/* What the user should know about an update. Of another server's, only `message` is known. */
+struct ica_update_report {
+    size_t n_missing;                 /* images that were kept although their files are gone */
+    size_t n_private;                 /* images that were hidden for their metadata */
+    char message[ICA_MAX_ERROR_TEXT]; /* anything else, in sentences; may be "" */
+};
+
 struct ica_collection_client;
 
 struct ica_collection_client_ops {
@@ -47,12 +54,10 @@ struct ica_collection_client_ops {
     enum ica_status (*remove)(struct ica_collection_client *self, const char *id,
                               struct ica_error *err);
 
-    /* Update the collection and wait until that is done. `*n_missing` gets how many images were
-     * kept although their files are gone, and `*n_private` how many were hidden for their
-     * metadata, if that is known. */
+    /* Update the collection and wait until that is done. `report` starts all zero. */
     enum ica_status (*update)(struct ica_collection_client *self, const char *id,
                               enum ica_update_kind kind, const struct ica_monitor *monitor,
-                              size_t *n_missing, size_t *n_private, struct ica_error *err);
+                              struct ica_update_report *report, struct ica_error *err);
 
     /* Change a grouping, or create one if `*grouping` is 0. `name` may be NULL. */
     enum ica_status (*put_grouping)(struct ica_collection_client *self, const char *id,

@@ -266,6 +266,60 @@ class Heirs(Watched):
         self.assertEqual((groups.get("Ours"), groups.get("Theirs")), (("out/0.png",), ("out/1.png",)))
 
 
+class EditsOfHiddenPhotos(Watched):
+    def setUp(self):
+        super().setUp()
+        self.ids = self.watch((f"{n}.png", encode(draw(n), exif_block=exif(NOON) if n == 1 else b"")) for n in range(6))
+        self.hide(self.ids["0.png"], self.ids["1.png"])
+
+    def hide(self, *images, on=True):
+        self.assertEqual(self.server.decide(self.collection, "*", kind="hide", images=images, on=on).status, 200)
+
+    def hidden(self):
+        return {image["name"] for image in self.server.get(self.collection + "/images?hidden=true")["images"] if image["hidden"]}
+
+    def test_an_edit_under_a_new_name_is_hidden_until_the_user_shows_it(self):
+        (self.photos / "0.png").unlink()
+        self.update()
+        self.write([("edit.png", encode(cropped(brighter(draw(0))))), ("public.png", encode(cropped(brighter(draw(2))))),
+                    ("next frame.png", encode(draw(1), exif_block=exif("2020:01:02 12:00:05"))), ("new.png", encode(draw(9)))])
+        self.assertIn("edited from a hidden photo: edit.png.", self.run_command("update", "family").stderr)
+        self.assertEqual(self.hidden(), {"1.png", "edit.png"})
+        told = self.run_command("show", "family", "--copy-to", self.folder / "out").stderr
+        self.assertRegex(told, r"edits of hidden photos.*\n.*  edit.png\n")
+        self.assertEqual({path.stem for path in (self.folder / "out").rglob("*.png")}, {*"2345", "public", "next frame", "new"})
+
+        self.write([("edit.png", encode(cropped(brighter(draw(0))), "tagged"))])
+        edit = self.update()["edit.png"]
+        self.assertEqual(self.hidden(), {"1.png", "edit.png"})
+        self.hide(edit, on=False)
+        self.write([("edit.png", encode(cropped(brighter(draw(0))), "tagged again"))])
+        self.update()
+        self.assertEqual(self.hidden(), {"1.png"})
+        self.command("undo", "family")
+        self.assertEqual(self.hidden(), {"1.png", "edit.png"})
+
+    def test_copies_and_edits_are_hidden_beside_their_original_in_shared_batches(self):
+        self.write([("copy.png", (self.photos / "1.png").read_bytes()), ("edit.png", encode(turned(brighter(draw(0))))),
+                    *((f"{n}.png", encode(draw(n))) for n in range(6, 70))])
+        self.server.send_json("POST", self.collection + "/update", {})
+        self.assertIn("Hid 2 new photos", self.server.wait()[0]["message"])
+        self.assertEqual(self.hidden(), {"0.png", "1.png", "copy.png", "edit.png"})
+        self.hide(self.ids["1.png"], on=False)
+        (self.photos / "1.png").unlink()
+        self.update()
+        self.assertIn("copy.png", self.hidden())  # showing does not pass to an heir
+
+    def test_an_uploaded_edit_is_hidden(self):
+        self.collection = self.server.create("Uploads")
+        self.server.send(self.collection, [("0.png", encode(draw(0)))])
+        self.server.wait()
+        self.hide(1)
+        self.server.send(self.collection, [("edit.png", encode(cropped(brighter(draw(0))))), ("2.png", encode(draw(2)))])
+        self.assertIn("edit.png", self.server.wait(self.collection)[0]["message"])
+        self.assertEqual(self.hidden(), {"0.png", "edit.png"})
+
+
 def is_locked(path):
     """Whether another process holds a POSIX lock on the file."""
     with open(path, "r+b") as file:

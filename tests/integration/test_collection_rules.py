@@ -168,8 +168,10 @@ class Walk:
         before, self.images, now = self.images, self.listed(), copy.deepcopy(self.history[-1])
         self.test.assertEqual({self.folder / image["name"]: image["sha256"] for image in self.images.values()},
                               {path: hashlib.sha256(path.read_bytes()).hexdigest() for path in self.files()})
+        known = set(self.picture_of)
         for number, image in self.images.items():
             self.test.assertEqual(self.picture_of.setdefault(number, image["width"]), image["width"])
+        self.hide_new_versions(self.images.keys() - known, known & now.hidden)
         for gone in sorted(before.keys() - self.images.keys()):
             copies = [number for number, image in self.images.items() if image["sha256"] == before[gone]["sha256"]]
             if copies:
@@ -178,6 +180,14 @@ class Walk:
                 for state in self.history:
                     state.pass_on(gone, heir)
         self.touched, self.edited = set(), set()
+
+    def hide_new_versions(self, new, hidden):
+        """A new file of a hidden picture is hidden from the start, and no undo goes back before that."""
+        for number in new:
+            if self.picture_of[number] in {self.picture_of[other] for other in hidden}:
+                self.log.append(f"  {number} arrives hidden")
+                for state in self.history:
+                    state.hidden.add(number)
 
     # Decisions
 

@@ -72,13 +72,14 @@ static enum ica_status remove_collection(struct ica_collection_client *self, con
 
 static enum ica_status update(struct ica_collection_client *self, const char *id,
                               enum ica_update_kind kind, const struct ica_monitor *monitor,
-                              size_t *n_missing, size_t *n_private, struct ica_error *err)
+                              struct ica_update_report *report, struct ica_error *err)
 {
     struct ica_collection_summary summary = {0};
     enum ica_status status =
         ica_jobs_run_now(&((struct local_client *)self)->jobs, id, kind, monitor, &summary, err);
-    *n_missing = summary.n_missing;
-    *n_private = summary.n_private;
+    report->n_missing = summary.n_missing;
+    report->n_private = summary.n_private;
+    memcpy(report->message, summary.like_hidden, sizeof report->message);
     return status ? status : ica_analyses_complete(collections_of(self), id, monitor, err);
 }
 

@@ -147,6 +147,11 @@ static void write_summary(struct ica_job *job, const struct ica_collection_summa
         (void)snprintf(job->message, sizeof job->message, "%zu images cannot be read. %.400s",
                        summary->n_failed, summary->failure);
     }
+    if (*summary->like_hidden) {
+        size_t used = strlen(job->message);
+        (void)snprintf(job->message + used, sizeof job->message - used, "%s%s", used ? " " : "",
+                       summary->like_hidden);
+    }
     if (summary->n_private > 0) {
         size_t used = strlen(job->message);
         (void)snprintf(job->message + used, sizeof job->message - used,

@@ -305,22 +305,23 @@ enum ica_status ica_collection_refresh(const struct ica_collection_command *comm
 {
     const struct ica_settings *settings = command->settings;
     struct ica_collection_client *client = command->tools.client;
-    size_t n_missing = 0;
-    size_t n_private = 0;
+    struct ica_update_report report = {0};
     struct ica_progress progress;
     ica_progress_init(&progress, command->tools.clock, 0, settings->quiet);
-    enum ica_status status =
-        client->ops->update(client, id, kind, &progress.monitor, &n_missing, &n_private, err);
+    enum ica_status status = client->ops->update(client, id, kind, &progress.monitor, &report, err);
     ica_progress_erase(&progress);
-    if (!status && !settings->quiet && n_missing > 0 && kind == ICA_UPDATE_USUAL) {
+    if (!status && !settings->quiet && report.n_missing > 0 && kind == ICA_UPDATE_USUAL) {
         ica_complain("nearly all images (%zu) are missing. Is the disk mounted? They stay in the "
                      "collection unless you use --forget-missing",
-                     n_missing);
+                     report.n_missing);
     }
-    if (!settings->quiet && n_private > 0) {
+    if (!settings->quiet && report.n_private > 0) {
         ica_complain("hid %zu photo%s " ICA_PRIVATE_PHOTOS ". The page shows "
                      "hidden images under \"Adjust\"",
-                     n_private, ica_plural(n_private));
+                     report.n_private, ica_plural(report.n_private));
+    }
+    if (!settings->quiet && *report.message) {
+        ica_complain("%s", report.message);
     }
     return status;
 }

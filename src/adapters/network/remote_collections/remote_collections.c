@@ -140,7 +140,7 @@ static enum ica_status poll_job(struct ica_collection_client *self, json_t **job
 
 static enum ica_status update(struct ica_collection_client *self, const char *id,
                               enum ica_update_kind kind, const struct ica_monitor *monitor,
-                              size_t *n_missing, size_t *n_private, struct ica_error *err)
+                              struct ica_update_report *report, struct ica_error *err)
 {
     json_t *job = NULL;
     const struct command command = {
@@ -154,8 +154,11 @@ static enum ica_status update(struct ica_collection_client *self, const char *id
     if (!status && state_of(job) == ICA_JOB_FAILED) {
         status = ica_error_set(err, ICA_EIO, "%s", ica_member_string(job, "message"));
     }
+    if (!status) {
+        (void)snprintf(report->message, sizeof report->message, "%s",
+                       ica_member_string(job, "message"));
+    }
     json_decref(job);
-    *n_missing = *n_private = 0;
     return status;
 }
 

@@ -3,6 +3,7 @@
  * After an interruption, the next update resumes the work. */
 #include "application/collections/update/collection_update.h"
 
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -22,9 +23,11 @@
 #include "application/runs/run_scores.h"
 #include "base/deadline.h"
 #include "base/memory.h"
+#include "base/text.h"
 #include "ports/image_folder.h"
 
-#define POLL_S 0.25 /* interval between checks for a waiting job */
+#define POLL_S          0.25 /* interval between checks for a waiting job */
+#define MAX_NAMED_BYTES 200  /* of a path in a message */
 
 struct update {
     struct ica_collections *collections;
@@ -161,6 +164,7 @@ static enum ica_status ingest_images(struct update *update, struct ica_error *er
         .id = update->collection.id,
         .folder = update->folder,
         .monitor = update->monitor,
+        .first_new = update->collection.next_image,
         .keeps_pictures = update->kind == ICA_UPDATE_KNOWN_ONLY,
     };
     enum ica_status status = update->folder ? ica_image_identity_settle(&intake, update->images,
@@ -218,17 +222,49 @@ static enum ica_status record_missing_files(struct update *update, struct ica_er
     return status;
 }
 
-static enum ica_status count_newly_private(void *context, const struct ica_collection_image *image,
-                                           struct ica_error *err)
+struct newly_hidden {
+    const struct update *update;
+    size_t n_alike;
+    char first_alike[MAX_NAMED_BYTES + 1];
+};
+
+static enum ica_status count_newly_hidden(void *context, const struct ica_collection_image *image,
+                                          struct ica_error *err)
 {
-    const struct update *update = context;
-    const struct ica_snapshot_images *before = update->images;
+    struct newly_hidden *found = context;
+    const struct ica_snapshot_images *before = found->update->images;
+    size_t i = ica_number_find(before->numbers, before->n, image->number);
+    unsigned traits = image->info.facts.traits;
     (void)err;
-    if (image->is_hidden && (image->info.facts.traits & ICA_TRAIT_PRIVATE)) {
-        size_t i = ica_number_find(before->numbers, before->n, image->number);
-        update->summary->n_private += i == SIZE_MAX || !before->items[i].is_hidden;
+    if (i != SIZE_MAX && before->items[i].is_hidden) {
+        return ICA_OK;
+    }
+    if (traits & ICA_TRAIT_PRIVATE) {
+        found->update->summary->n_private++;
+    } else if ((traits & ICA_TRAIT_LIKE_HIDDEN) && found->n_alike++ == 0) {
+        (void)snprintf(found->first_alike, sizeof found->first_alike, "%.*s",
+                       (int)ica_text_cut(image->path, MAX_NAMED_BYTES), image->path);
     }
     return ICA_OK;
+}
+
+/* Tell in the summary which images this update has hidden without a user's decision. */
+static enum ica_status report_hidden(const struct update *update, struct ica_error *err)
+{
+    struct ica_collection_store *store = ica_collections_config(update->collections)->store;
+    struct ica_collection_summary *summary = update->summary;
+    struct newly_hidden found = {.update = update};
+    enum ica_status status =
+        store->ops->hidden_images(store, update->collection.id, count_newly_hidden, &found, err);
+    if (found.n_alike > 0) {
+        (void)snprintf(
+            summary->like_hidden, sizeof summary->like_hidden,
+            "Hid %zu new photo%s that may be copied or edited from a hidden photo: %s%s. "
+            "Check under \"hidden photos\" on the web page, and unhide what may be seen.",
+            found.n_alike, ica_plural(found.n_alike), found.first_alike,
+            found.n_alike > 1 ? " and more" : "");
+    }
+    return status;
 }
 
 static enum ica_status update_images(struct update *update, struct ica_error *err)
@@ -240,10 +276,8 @@ static enum ica_status update_images(struct update *update, struct ica_error *er
     if (!status) {
         status = record_missing_files(update, err);
     }
-    if (!status && update->folder && update->has_stored) {
-        struct ica_collection_store *store = ica_collections_config(update->collections)->store;
-        status = store->ops->images(store, update->collection.id, NULL, count_newly_private, update,
-                                    err);
+    if (!status && update->has_stored) {
+        status = report_hidden(update, err);
     }
     ica_image_work_clear(&update->work);
     ica_snapshot_images_release(update->images);

@@ -13,6 +13,9 @@ struct ica_collection_summary {
     size_t n_failed;                  /* unreadable files */
     char failure[ICA_MAX_ERROR_TEXT]; /* the first unreadable file, and the reason */
     size_t n_gone;                    /* files that have disappeared */
+    /* A message about the photos that were hidden for ICA_TRAIT_LIKE_HIDDEN; "" if there are none.
+     */
+    char like_hidden[ICA_MAX_ERROR_TEXT];
     /* Images kept although their files are gone: when nearly all are, a disk may be unmounted. */
     size_t n_missing;
     size_t n_private; /* photos that were hidden for ICA_TRAIT_PRIVATE */

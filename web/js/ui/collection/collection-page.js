@@ -216,8 +216,8 @@ export class CollectionPage extends HTMLElement {
     collection.addEventListener("images", () => this.#drawWork(), { signal });
     collection.addEventListener("job", () => {
       this.#drawWork();
-      const text = collection.folder && collection.job?.state === "done" && collection.job.message;
-      if (text) {
+      const text = collection.job?.state === "done" && collection.job.message;
+      if (text && (collection.folder || text.includes("hidden photo"))) { // or an upload would vanish without a word
         this.#notices.show("scan", () => ({ tone: "info", dismissable: true, text }));
       }
     }, { signal });
