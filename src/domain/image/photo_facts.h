@@ -42,7 +42,7 @@ enum ica_photo_trait {
     /* Clean-up never suggests removing a photo that has one of these. */
     ICA_PROTECTING_TRAITS = (ICA_ALL_TRAITS & ~ICA_TRAIT_VIDEO) | ICA_TRAIT_IN_LIBRARY,
     /* It joined a collection as a likely copy or edit of a hidden photo. */
-    ICA_TRAIT_LIKE_HIDDEN = 1024,
+    ICA_TRAIT_LIKE_HIDDEN = 2048,
     /* A collection hides a photo with one of these until a user shows it, and never drops them. */
     ICA_HIDING_TRAITS = ICA_TRAIT_PRIVATE | ICA_TRAIT_LIKE_HIDDEN,
 };
