@@ -115,7 +115,7 @@ class WhatStays(SafeMoves):
         (self.inbox / ".git").rename(self.home / "home/.git")
         answer = json.loads(self.sort("-r in --move-to out -f json"))
         self.assertEqual((self.names(), self.names("elsewhere"), len(answer["images"])), (["also.jpg", "mine.jpg"], ["a.jpg"], 2))
-        for count in ("1 image left behind symbolic links", "8 images left in repositories", "2 images left in other programs'"):
+        for count in ("1 image not moved, being behind", "8 images not moved out of a repo", "2 images not moved out of another"):
             self.assertIn(count, self.messages)
 
     def test_a_catalogues_photos_need_the_flag(self):
@@ -123,7 +123,7 @@ class WhatStays(SafeMoves):
                     "own/2020/d.jpg": None, "own/Lightroom/Lightroom Catalog.lrcat": b""})
         self.variables["ICA_MOVE_CATALOGUED"] = "1"
         self.sort("-r in --move-to out")
-        self.assertIn("3 images left in catalogued folders", self.messages)
+        self.assertIn("3 images not moved out of a catalogued folder", self.messages)
         self.sort("in/work/2019 --move-to out", status=INVALID)
         self.assertEqual(self.names(), ["a.jpg"])
         self.sort("-r in --move-to out --move-catalogued")

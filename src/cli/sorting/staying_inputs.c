@@ -18,11 +18,11 @@ static void tell(enum ica_stay_reason reason, struct tally tally)
         const char *why;
     } texts[ICA_N_STAY_REASONS] = {
         [ICA_STAY_UNFINISHED] = {"unfinished file", "left for a later run"},
-        [ICA_STAY_LINKED] = {"image", "left behind symbolic links"},
-        [ICA_STAY_PROJECT] = {"image", "left in repositories, projects or saved pages"},
-        [ICA_STAY_LIBRARY] = {"image", "left in other programs' libraries"},
+        [ICA_STAY_LINKED] = {"image", "not moved, being behind a symbolic link"},
+        [ICA_STAY_PROJECT] = {"image", "not moved out of a repository, project or saved page"},
+        [ICA_STAY_LIBRARY] = {"image", "not moved out of another program's library"},
         [ICA_STAY_CATALOGUE] = {"image",
-                                "left in catalogued folders, which --move-catalogued includes"},
+                                "not moved out of a catalogued folder without --move-catalogued"},
     };
     if (tally.n > 0) {
         ica_complain("%zu %s%s %s (%s%.300s)", tally.n, texts[reason].noun, ica_plural(tally.n),

@@ -317,8 +317,10 @@ static enum ica_status list_run(struct run *run, struct ica_error *err)
 static enum ica_status make_run(struct run *run, struct ica_error *err)
 {
     const char *folder = run->moves->folder;
-    struct ica_move_journal journal;
-    enum ica_status status = ica_move_journal_open(&journal, folder, true, err);
+    struct ica_move_journal journal = ICA_CLOSED_JOURNAL;
+    /* The disk may have gone while the images were grouped. */
+    enum ica_status status = ica_disk_check(folder, ICA_DISK_MOVE_TARGET, err);
+    status = status ? status : ica_move_journal_open(&journal, folder, true, err);
     name_next_run(&journal, run->name);
     status = status ? status : list_run(run, err);
     for (size_t i = 0; i < run->n && !status; i++) {
