@@ -3,7 +3,6 @@
  * way to draw or indent a tree, so the drawing is only measured and never interpreted. */
 #include "domain/dataset/class_tree.h"
 
-#include <ctype.h>
 #include <string.h>
 
 #include "base/memory.h"
@@ -11,6 +10,7 @@
 #include "base/text.h"
 
 #define DIGITS      "0123456789"
+#define LETTERS     "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz"
 #define MIN_INDENT  2 /* one blank is a slip, or aligns "9." with "10." */
 #define TAB_COLUMNS 4
 #define MAX_SUFFIX  5 /* letters and digits of a file's suffix */
@@ -61,7 +61,7 @@ static size_t branch_size(const char *text)
 /* "1. ", "2) " or "1.2. " */
 static size_t number_size(const char *text)
 {
-    size_t size = isdigit((unsigned char)*text) ? strspn(text, DIGITS ".)") : 0;
+    size_t size = strspn(text, DIGITS) > 0 ? strspn(text, DIGITS ".)") : 0;
     return size > 0 && strchr(".)", text[size - 1]) && ica_text_space_size(text + size) ? size : 0;
 }
 
@@ -93,10 +93,7 @@ static void trim_name(char *name)
 static bool is_file(const char *name)
 {
     const char *dot = strrchr(name, '.');
-    size_t n = 0;
-    while (dot && isalnum((unsigned char)dot[1 + n])) {
-        n++;
-    }
+    size_t n = dot ? strspn(dot + 1, LETTERS DIGITS) : 0;
     return n > 1 && n <= MAX_SUFFIX && !dot[1 + n] && strspn(dot + 1, DIGITS) < n;
 }
 
@@ -117,7 +114,7 @@ static bool is_remark(const char *name)
 /* The root as Windows prints it, "C:." or "D:\PHOTOS", below a heading in the user's language. */
 static bool is_drive(const char *name)
 {
-    return isalpha((unsigned char)name[0]) && name[1] == ':' && strchr(".\\", name[2]);
+    return strspn(name, LETTERS) == 1 && name[1] == ':' && strchr(".\\", name[2]);
 }
 
 /* Tables, JSON, YAML and wrapped rows are indented too. */
