@@ -214,9 +214,9 @@ enum ica_status ica_clean_up_check_removal(const struct ica_clean_up *rechecked,
         return ica_error_set(err, ICA_ECONFLICT,
                              "The photo that was kept in its place has left the collection.");
     }
-    const struct ica_collection_image *to_keep =
-        *keeper == ICA_NO_KEEPER ? NULL : &images->items[*keeper];
-    if (to_keep &&
+    bool has_keeper = *keeper != ICA_NO_KEEPER;
+    const struct ica_collection_image *to_keep = has_keeper ? &images->items[*keeper] : NULL;
+    if (has_keeper &&
         ica_clean_up_is_grouped_apart(snapshot, image, *keeper, snapshot->marks[image].decision)) {
         return ica_error_set(err, ICA_ECONFLICT, "It was put in an album after it was set aside.");
     }
@@ -225,7 +225,7 @@ enum ica_status ica_clean_up_check_removal(const struct ica_clean_up *rechecked,
     if (album) {
         return ica_error_set(err, ICA_ECONFLICT, "It is in the album \"%s\".", album->name);
     }
-    if (to_keep &&
+    if (has_keeper &&
         (to_keep->problem || (to_keep->info.incomplete && !to_remove->info.incomplete))) {
         return ica_error_set(err, ICA_ECONFLICT, "%.300s, which is kept in its place, is damaged.",
                              to_keep->path);
