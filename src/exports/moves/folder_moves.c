@@ -321,8 +321,10 @@ static enum ica_status make_run(struct run *run, struct ica_error *err)
     /* The disk may have gone while the images were grouped. */
     enum ica_status status = ica_disk_check(folder, ICA_DISK_MOVE_TARGET, err);
     status = status ? status : ica_move_journal_open(&journal, folder, true, err);
-    name_next_run(&journal, run->name);
-    status = status ? status : list_run(run, err);
+    if (!status) {
+        name_next_run(&journal, run->name);
+        status = list_run(run, err);
+    }
     for (size_t i = 0; i < run->n && !status; i++) {
         if (i == 0 || strcmp(run->items[i].folder, run->items[i - 1].folder) != 0) {
             ica_disk_remember(run->items[i].folder, ICA_DISK_ORIGIN);
