@@ -115,9 +115,10 @@ class Datasets(unittest.TestCase):
         self.write("data/labels/train/mug-1.txt", "0 0.5 0.5 0.4 0.4\n")
         self.write("data/images/val/mug-2.caption", "a mug")
         self.program("collections add data")
-        for line in ("collections export data --copy-to out", "cluster -r data --copy-to sorted"):
-            self.program(line)
-            self.assertIn("of 2 images are in files that stay", self.messages)
+        self.program("collections export data --copy-to out")
+        self.assertIn("of 2 images are in files that stay", self.messages)
+        self.program("cluster -r data --copy-to sorted")  # takes the caption along
+        self.assertIn("of 1 image are in files that stay", self.messages)
 
     def test_turned_flipped_and_grey_copies_are_leaks(self):
         changes = {"turned": lambda rows: list(zip(*rows[::-1], strict=True)), "flipped": lambda rows: rows[::-1],
