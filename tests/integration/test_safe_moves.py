@@ -255,6 +255,19 @@ class Undoing(SafeMoves):
         self.cluster("--move-back out")
         self.assertEqual(self.names(), ["a.jpg"])
 
+    def test_a_killed_undo_of_a_renamed_folder_leaves_no_second_copy(self):
+        self.out = self.new_folder(OTHER_DISK) / "out"
+        self.write({"a.jpg": None})
+        self.sort(f"in --move-to {self.out}")
+        photo = self.sorted_file("a.jpg").parent.rename(self.out / "mine") / "a.jpg"
+        done = self.run_command(["strace", "-o", os.devnull, "-E", "LSAN_OPTIONS=detect_leaks=0", "-P", photo,
+                                 "-e", "inject=?unlink,unlinkat:signal=KILL", support.PROGRAM, "cluster", "--move-back", self.out])
+        if done.stderr.startswith("strace"):
+            self.skipTest("processes cannot be traced here")
+        self.assertEqual((self.names("in"), self.names(self.out)), (["a.jpg"], ["a.jpg"]))
+        self.cluster(f"--move-back {self.out}")
+        self.assertEqual((self.names("in"), self.names(self.out)), (["a.jpg"], []))
+
     def test_a_strangers_journal_is_not_believed(self):
         self.write({"00 mugs/a.jpg": MUG, JOURNAL: "image-cluster-ai moves 1\nphoto\tsorting-0\t"
                     f"{self.home}/.ssh\tauthorized_keys\t00 mugs/a.jpg\t{hashlib.sha256(MUG).hexdigest()}\n".encode()}, "out")

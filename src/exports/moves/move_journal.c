@@ -227,5 +227,6 @@ void ica_move_journal_close(struct ica_move_journal *journal)
     ica_file_release(journal->folder_fd);
     ica_buffer_clear(&journal->text);
     free(journal->moves);
+    ica_scratch_clear(&journal->memory);
     *journal = ICA_CLOSED_JOURNAL;
 }

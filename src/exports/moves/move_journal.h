@@ -15,6 +15,7 @@
 
 #include "base/buffer.h"
 #include "base/error.h"
+#include "base/scratch.h"
 
 #define ICA_MOVE_JOURNAL_NAME ".image-cluster-ai.moves"
 
@@ -35,6 +36,7 @@ struct ica_move_journal {
     struct ica_buffer text;
     struct ica_move *moves; /* owned; the entries read on opening, oldest first */
     size_t n_moves;
+    struct ica_scratch memory; /* for texts that replace those of an entry */
 };
 
 #define ICA_CLOSED_JOURNAL ((struct ica_move_journal){.fd = -1, .folder_fd = -1})
@@ -51,7 +53,7 @@ enum ica_status ica_move_journal_add(struct ica_move_journal *journal,
                                      struct ica_error *err) ICA_MUST_CHECK;
 
 /* Rewrite the open journal of `folder` to hold what is left in its `moves`; delete it if that is
- * nothing. It can then only be closed. */
+ * nothing. Nothing can be added afterwards. */
 enum ica_status ica_move_journal_save(struct ica_move_journal *journal, const char *folder,
                                       struct ica_error *err) ICA_MUST_CHECK;
 

@@ -89,6 +89,32 @@ static char *find_photo(struct undoing *self, const struct ica_move *move)
     return ica_text_copy(found);
 }
 
+/* Write down where the photos were found. After a kill, one may be both there and at home, and only
+ * the journal can tell that from a copy that the user has made. */
+static enum ica_status record_places(const struct undoing *self, struct ica_move_journal *journal,
+                                     struct ica_error *err)
+{
+    const char *folder = self->moves->folder;
+    bool has_changed = false;
+    for (size_t i = 0; i < journal->n_moves; i++) {
+        if (!self->photos[i]) {
+            continue;
+        }
+        const char *place = self->photos[i] + ica_path_length(folder);
+        place += strspn(place, "/");
+        if (strcmp(place, journal->moves[i].to) != 0) {
+            char *copy = ica_scratch_array(&journal->memory, strlen(place) + 1, 1);
+            if (!copy) {
+                return ica_error_nomem(err, "the journal");
+            }
+            journal->moves[i].to = memcpy(copy, place, strlen(place) + 1);
+            has_changed = true;
+        }
+    }
+    return has_changed && !self->moves->is_dry_run ? ica_move_journal_save(journal, folder, err)
+                                                   : ICA_OK;
+}
+
 /* The other images in the photos' folders count too, so that their related files stay with them. */
 static enum ica_status find_companions(struct undoing *self, size_t n_entries,
                                        struct ica_error *err)
@@ -258,7 +284,8 @@ enum ica_status ica_moves_undo_chosen(struct ica_photo_moves *moves,
         self.photos[i] =
             order->is_chosen(&all[i], order->context) ? find_photo(&self, &all[i]) : NULL;
     }
-    enum ica_status status = find_companions(&self, n, err);
+    enum ica_status status = record_places(&self, journal, err);
+    status = status ? status : find_companions(&self, n, err);
     journal->n_moves = 0;
     for (size_t i = 0, length = 0; i < n; i += length) {
         length = ica_moves_shot_length(all + i, n - i);

@@ -16,7 +16,8 @@ struct ica_undo_order {
 
 /* Move back the chosen shots of the open journal of `moves->folder`. One that must stay is reported
  * and stops no other. Entries that are undone, or whose photo is gone, leave the journal's list,
- * which the caller saves. Fails with ICA_ECANCELLED, ICA_ENOMEM, or like ica_walk(). */
+ * which the caller saves. Fails with ICA_ECANCELLED, ICA_ENOMEM, or like ica_walk() and
+ * ica_move_journal_save(). */
 enum ica_status ica_moves_undo_chosen(struct ica_photo_moves *moves,
                                       struct ica_move_journal *journal,
                                       const struct ica_undo_order *order,
