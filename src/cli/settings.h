@@ -207,8 +207,8 @@ struct ica_settings {
     /* Access control */
     const char *keys;            /* a file; "": in the user's data folder */
     bool view_only;              /* share a collection with the role view, as by default */
-    bool read_only;              /* with the role read */
-    bool can_edit;               /* with the role write */
+    bool read_only;              /* share a collection with the role read */
+    bool can_edit;               /* share a collection with the role write */
     bool require_key;            /* even from local clients */
     bool open_without_keys;      /* even if there have been keys */
     const char *tls_certificate; /* a PEM file; "": connections are not encrypted */

@@ -32,9 +32,11 @@ static bool has_suffix(const char *path, const char *suffix)
 
 struct ica_fact_file {
     const struct ica_folder_file *file;
-    char *path;      /* absolute; owned */
-    const char *key; /* that path, or the end of it that the parts of a Takeout export share */
-    size_t name;     /* where the file's name begins in `key` */
+    char *path; /* absolute; owned */
+    /* Files are matched by their absolute path, or in a Takeout export by the end that its parts
+     * share. */
+    const char *key;
+    size_t name; /* where the file's name begins in `key` */
     /* What Takeout's files say of the photos in its folder, which spans all parts. */
     enum { NOTHING_SAID, ALL_PRIVATE, SOME_PUBLIC } folder;
 };

@@ -28,7 +28,7 @@ struct matching {
     const struct ica_found *inputs;
     bool wants_links;
     struct ica_feature_cache *cache;  /* may be NULL */
-    struct ica_companions companions; /* of the inputs */
+    struct ica_companions companions; /* the related files of the input images */
 };
 
 /* A repeated command would otherwise read all its images and their copies again. False if the file

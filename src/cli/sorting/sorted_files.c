@@ -21,9 +21,8 @@
 /* The examples are limited, so that adding takes no longer as the folder grows. */
 #define ALL_EXAMPLES   1000
 #define LEAST_EXAMPLES 8 /* a subfolder may give this many, whatever the total */
-#define MOST_UNCLUSTERED                                                                           \
-    200 /* of the total; they may be of a kind that deserves a folder by now                       \
-         */
+/* This many of the examples may be unclustered images, whose kind may deserve a folder by now. */
+#define MOST_UNCLUSTERED 200
 
 #define MAX_FILES ((size_t)10000000)
 

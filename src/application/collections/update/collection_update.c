@@ -27,7 +27,7 @@
 #include "ports/image_folder.h"
 
 #define POLL_S          0.25 /* interval between checks for a waiting job */
-#define MAX_NAMED_BYTES 200  /* of a path in a message */
+#define MAX_NAMED_BYTES 200  /* a message shows this much of a path */
 
 struct update {
     struct ica_collections *collections;
