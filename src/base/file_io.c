@@ -144,11 +144,6 @@ enum ica_status ica_file_read(const char *path, struct ica_buffer *out, struct i
     return status;
 }
 
-enum ica_status ica_file_read_rest(int fd, struct ica_buffer *out, struct ica_error *err)
-{
-    return read_bytes(fd, UINT64_MAX, out, err);
-}
-
 enum ica_status ica_file_read_head(const char *path, size_t size, struct ica_buffer *out,
                                    struct ica_error *err)
 {

@@ -33,15 +33,11 @@ void ica_file_release(int fd);
 enum ica_status ica_file_read(const char *path, struct ica_buffer *out,
                               struct ica_error *err) ICA_MUST_CHECK;
 
-/* Append what is left to read of an open file, within the maximum of `out`. */
-enum ica_status ica_file_read_rest(int fd, struct ica_buffer *out,
-                                   struct ica_error *err) ICA_MUST_CHECK;
-
 /* Append at most `size` bytes of the file's beginning, within the maximum of `out`. */
 enum ica_status ica_file_read_head(const char *path, size_t size, struct ica_buffer *out,
                                    struct ica_error *err) ICA_MUST_CHECK;
 
-/* ica_file_read() for a file that ica_file_open() has opened, with its `size`. If `head_size` is
+/* ica_file_read() for a regular file that has just been opened, with its `size`. If `head_size` is
  * not 0, it is ica_file_read_head() instead. */
 enum ica_status ica_file_read_open(int fd, uint64_t size, size_t head_size, struct ica_buffer *out,
                                    struct ica_error *err) ICA_MUST_CHECK;

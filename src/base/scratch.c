@@ -3,6 +3,7 @@
 #include "base/scratch.h"
 
 #include <stdlib.h>
+#include <string.h>
 
 #include "base/memory.h"
 
@@ -27,6 +28,13 @@ float **ica_scratch_matrix(struct ica_scratch *scratch, size_t n_rows, size_t n_
         rows[i] = numbers + i * n_columns;
     }
     return rows;
+}
+
+char *ica_scratch_text(struct ica_scratch *scratch, const char *text)
+{
+    size_t size = strlen(text) + 1;
+    char *copy = ica_scratch_array(scratch, size, 1);
+    return copy ? memcpy(copy, text, size) : NULL;
 }
 
 void ica_scratch_clear(struct ica_scratch *scratch)

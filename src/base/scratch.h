@@ -22,6 +22,9 @@ void *ica_scratch_array(struct ica_scratch *scratch, size_t count, size_t elemen
 /* Pointers to `n_rows` consecutive rows of zeros, or NULL like ica_scratch_array(). */
 float **ica_scratch_matrix(struct ica_scratch *scratch, size_t n_rows, size_t n_columns);
 
+/* A copy of `text`, or NULL like ica_scratch_array(). */
+char *ica_scratch_text(struct ica_scratch *scratch, const char *text);
+
 /* Free all arrays and reset `scratch`. */
 void ica_scratch_clear(struct ica_scratch *scratch);
 

@@ -65,12 +65,8 @@ static int32_t add_folder(struct ica_sorted_files *self, const char *path, size_
     if (strcmp(name, ICA_UNCLUSTERED_FOLDER) == 0) {
         return ICA_IN_UNCLUSTERED;
     }
-    char *copy = ica_scratch_array(&self->memory, strlen(name) + 1, 1);
-    if (!copy) {
-        return ICA_NOISE;
-    }
-    self->folders[self->n_folders] = memcpy(copy, name, strlen(name) + 1);
-    return (int32_t)self->n_folders++;
+    self->folders[self->n_folders] = ica_scratch_text(&self->memory, name);
+    return self->memory.failed ? ICA_NOISE : (int32_t)self->n_folders++;
 }
 
 static void choose_examples(struct ica_sorted_files *self, const size_t order[])

@@ -248,23 +248,18 @@ static enum ica_status check_file(const char *path, const struct ica_result_imag
                        : status;
 }
 
-static const char *keep_text(struct run *run, const char *text)
-{
-    char *copy = ica_scratch_array(&run->texts, strlen(text) + 1, 1);
-    return copy ? memcpy(copy, text, strlen(text) + 1) : NULL;
-}
-
 /* `path` is the real path of the entry's file, and is cut to its folder. */
 static enum ica_status add_item(struct run *run, const struct ica_export_entry *entry, char *path,
                                 const char *sha256, struct ica_file_stamp stamp,
                                 struct ica_error *err)
 {
     struct ica_move move = {entry->is_related, run->name,
-                            .from = keep_text(run, ica_path_name(path)),
-                            .to = keep_text(run, entry->target), .sha256 = keep_text(run, sha256)};
+                            .from = ica_scratch_text(&run->texts, ica_path_name(path)),
+                            .to = ica_scratch_text(&run->texts, entry->target),
+                            .sha256 = ica_scratch_text(&run->texts, sha256)};
     size_t length = (size_t)(ica_path_name(path) - path);
     path[length > 1 ? length - 1 : length] = 0;
-    move.folder = keep_text(run, path);
+    move.folder = ica_scratch_text(&run->texts, path);
     if (run->texts.failed || !ICA_RESERVE(run->items, run->capacity, run->n + 1) ||
         !ICA_RESERVE(run->checked, run->checked_capacity, run->n + 1)) {
         return ica_error_nomem(err, "the list of files");

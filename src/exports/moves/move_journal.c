@@ -190,9 +190,11 @@ static enum ica_status open_file(struct ica_move_journal *journal, const char *p
         return ica_error_set_errno(err, errno);
     }
     journal->is_own = facts.st_uid == geteuid();
-    enum ica_status status = S_ISREG(facts.st_mode)
-                                 ? ica_file_read_rest(journal->fd, &journal->text, err)
-                                 : ica_error_set(err, ICA_EINVALID, "Not a regular file.");
+    if (!S_ISREG(facts.st_mode)) {
+        return ica_error_set(err, ICA_EINVALID, "Not a regular file.");
+    }
+    enum ica_status status =
+        ica_file_read_open(journal->fd, (uint64_t)facts.st_size, 0, &journal->text, err);
     if (status) {
         return status;
     }

@@ -103,11 +103,11 @@ static enum ica_status record_places(const struct undoing *self, struct ica_move
         const char *place = self->photos[i] + ica_path_length(folder);
         place += strspn(place, "/");
         if (strcmp(place, journal->moves[i].to) != 0) {
-            char *copy = ica_scratch_array(&journal->memory, strlen(place) + 1, 1);
+            const char *copy = ica_scratch_text(&journal->memory, place);
             if (!copy) {
                 return ica_error_nomem(err, "the journal");
             }
-            journal->moves[i].to = memcpy(copy, place, strlen(place) + 1);
+            journal->moves[i].to = copy;
             has_changed = true;
         }
     }
