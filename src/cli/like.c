@@ -131,9 +131,9 @@ static enum ica_status read_labels(struct ica_like *self, struct ica_error *err)
     }
     for (size_t i = 0; i < n && !status; i++) {
         char *text = ica_text_copy_utf8(dataset.samples[i].label, strlen(dataset.samples[i].label));
-        char *label = text ? ica_scratch_array(memory, strlen(text) + 1, 1) : NULL;
+        char *label = text ? ica_scratch_text(memory, text) : NULL;
         status = label ? ICA_OK : ica_error_nomem(err, "the examples");
-        self->labels[files[i]] = label ? memcpy(label, text, strlen(text) + 1) : "";
+        self->labels[files[i]] = label ? label : "";
         free(text);
     }
     ica_dataset_clear(&dataset);
