@@ -10,6 +10,7 @@
 #include "application/runs/gallery_pictures.h"
 #include "base/memory.h"
 #include "cli/console.h"
+#include "cli/copies/copy_target.h"
 #include "cli/folders.h"
 #include "cli/interrupt.h"
 #include "cli/output_file.h"

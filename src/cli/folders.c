@@ -3,15 +3,11 @@
  * made, and files are only ever created, so nothing outside of them can be touched. */
 #include "cli/folders.h"
 
-#include <dirent.h>
 #include <errno.h>
 #include <fcntl.h>
-#include <fnmatch.h>
 #include <limits.h>
 #include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
-#include <sys/file.h>
 #include <sys/stat.h>
 #include <sys/statvfs.h>
 #include <unistd.h>
@@ -21,24 +17,14 @@
 #include "cli/console.h"
 #include "cli/copies/copy_folder.h"
 #include "cli/copies/copy_report.h"
+#include "cli/copies/copy_target.h"
 #include "cli/interrupt.h"
-#include "cli/output_file.h"
 #include "exports/confined_path.h"
 #include "exports/copy_file.h"
-#include "exports/moves/absent_disk.h"
-#include "exports/moves/folder_moves.h"
-#include "exports/moves/move_journal.h"
-#include "support/files/system_folder.h"
+#include "exports/moves/shot_moves.h"
 
 #define MAX_NAMED 10
 #define STAGE     "copying"
-#define MARK      ".image-cluster-ai.unfinished"
-#define MARK_TEXT                                                                                  \
-    "image-cluster-ai is filling this folder, or was stopped while it did: the same command goes " \
-    "on.\nAt the end this file is deleted.\n"
-
-/* ---- Before the work --------------------------------------------------------------------------
- */
 
 struct ica_folders ica_folders_wanted(const struct ica_settings *settings,
                                       struct ica_progress *progress)
@@ -58,164 +44,7 @@ struct ica_folders ica_folders_wanted(const struct ica_settings *settings,
     };
 }
 
-/* What a folder holds, but for what systems put into each. */
-struct contents {
-    size_t n;
-    bool is_unfinished;
-    bool is_grouped; /* nothing but what may be folders of groups or themes */
-};
-
-static bool is_nothing(const char *name)
-{
-    return strcmp(name, ".") == 0 || strcmp(name, "..") == 0 || strcmp(name, ".DS_Store") == 0 ||
-           strcmp(name, ICA_SORTED_MARK) == 0 || strcmp(name, ICA_MOVE_JOURNAL_NAME) == 0 ||
-           strcmp(name, ICA_MOVING_MARK) == 0 || ica_is_system_folder(name);
-}
-
-/* Whether ica_folders_fill() makes such names. */
-static bool is_group_name(const char *name)
-{
-    size_t n_digits = strspn(name, "0123456789");
-    return strcmp(name, ICA_UNCLUSTERED_FOLDER) == 0 ||
-           strcmp(name, ICA_OTHER_VIDEOS_FOLDER) == 0 || ica_is_event_folder_name(name) ||
-           (n_digits >= ICA_MIN_FOLDER_DIGITS && (!name[n_digits] || name[n_digits] == ' '));
-}
-
-static bool is_group_folder(int parent, const char *name)
-{
-    (void)parent;
-    return is_group_name(name);
-}
-
-static enum ica_status look_into(int parent, const char *path,
-                                 bool (*is_ours)(int parent, const char *name),
-                                 struct contents *out, struct ica_error *err)
-{
-    *out = (struct contents){.is_grouped = true};
-    int fd = openat(parent, path, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
-    DIR *folder = fd < 0 ? NULL : fdopendir(fd);
-    if (!folder) {
-        enum ica_status status = ica_error_set_errno(err, errno);
-        (void)(fd < 0 || close(fd));
-        return status;
-    }
-    for (struct dirent *entry = readdir(folder); entry; entry = readdir(folder)) {
-        if (strcmp(entry->d_name, MARK) == 0) {
-            out->is_unfinished = true;
-        } else if (!is_nothing(entry->d_name)) {
-            out->n++;
-            out->is_grouped = out->is_grouped && is_ours(fd, entry->d_name);
-        }
-    }
-    (void)closedir(folder);
-    return ICA_OK;
-}
-
-/* A theme or a category's parent can have any name, so its folder is recognised by the groups in
- * it. A link is looked into only once, since it may lead in a circle. */
-static bool is_group_or_theme_folder(int parent, const char *name)
-{
-    struct stat facts;
-    struct contents contents;
-    bool may_nest =
-        fstatat(parent, name, &facts, AT_SYMLINK_NOFOLLOW) == 0 && S_ISDIR(facts.st_mode);
-    return is_group_name(name) ||
-           (!look_into(parent, name, may_nest ? is_group_or_theme_folder : is_group_folder,
-                       &contents, NULL) &&
-            contents.n > 0 && contents.is_grouped);
-}
-
-/* Create the folder and its parents where they are missing, and see what it holds. */
-static enum ica_status make_target(const char *path, struct contents *contents,
-                                   struct ica_error *err)
-{
-    enum ica_status status = ica_output_check(path, ICA_OUTPUT_FOLDER, err);
-    status = status ? status : ica_disk_check(path, ICA_DISK_COPY_TARGET, err);
-    if (!status) {
-        ica_disk_remember(path, ICA_DISK_COPY_TARGET);
-        char copy[PATH_MAX];
-        (void)snprintf(copy, sizeof copy, "%s", path);
-        ica_file_make_folders(copy);
-        status = mkdir(path, 0777) == 0 || errno == EEXIST
-                     ? look_into(AT_FDCWD, path, is_group_or_theme_folder, contents, err)
-                     : ica_error_set_errno(err, errno);
-    }
-    return status ? ica_error_prefix(err, status, "Folder %.300s: ", path) : ICA_OK;
-}
-
-enum ica_status ica_target_refuse(const char *path, struct ica_error *err)
-{
-    return ica_error_set(err, ICA_EINVALID,
-                         "Folder %.300s is not empty. Choose a new or empty folder.", path);
-}
-
-/* Output without a mark is recognised by its first group, since users number their folders too. */
-static bool lacks_first_group(int parent, const char *name)
-{
-    struct contents theme;
-    size_t n = strspn(name, "0");
-    return (n < ICA_MIN_FOLDER_DIGITS || (name[n] && name[n] != ' ')) &&
-           (is_group_name(name) || look_into(parent, name, lacks_first_group, &theme, NULL) ||
-            theme.is_grouped);
-}
-
-static bool is_unclustered_folder(int parent, const char *name)
-{
-    (void)parent;
-    return strcmp(name, ICA_UNCLUSTERED_FOLDER) == 0;
-}
-
-static bool has_no_file(int parent, const char *name)
-{
-    struct stat facts;
-    struct contents contents;
-    return fstatat(parent, name, &facts, AT_SYMLINK_NOFOLLOW) == 0 && S_ISDIR(facts.st_mode) &&
-           !look_into(parent, name, has_no_file, &contents, NULL) && contents.is_grouped;
-}
-
-static bool holds_only(const char *path, bool (*is_such)(int parent, const char *name))
-{
-    struct contents contents;
-    return !look_into(AT_FDCWD, path, is_such, &contents, NULL) && contents.is_grouped;
-}
-
-enum ica_target_state ica_target_state(const char *path)
-{
-    struct contents contents;
-    if (look_into(AT_FDCWD, path, is_group_or_theme_folder, &contents, NULL) || contents.n == 0) {
-        return ICA_TARGET_EMPTY;
-    }
-    if (ica_is_sorted_folder(path)) {
-        return ICA_TARGET_SORTED;
-    }
-    if (contents.is_unfinished) {
-        return ICA_TARGET_UNFINISHED;
-    }
-    if (contents.is_grouped &&
-        (!holds_only(path, lacks_first_group) || holds_only(path, is_unclustered_folder))) {
-        return ICA_TARGET_SORTED;
-    }
-    return holds_only(path, has_no_file) ? ICA_TARGET_PREPARED : ICA_TARGET_OTHER;
-}
-
-enum ica_status ica_folders_prepare(const char *path, bool in_groups, struct ica_error *err)
-{
-    struct contents contents = {0};
-    enum ica_status status = make_target(path, &contents, err);
-    return status || contents.n == 0 || contents.is_unfinished || !in_groups || contents.is_grouped
-               ? status
-               : ica_target_refuse(path, err);
-}
-
-enum ica_status ica_folders_prepare_empty(const char *path, struct ica_error *err)
-{
-    struct contents contents = {0};
-    enum ica_status status = make_target(path, &contents, err);
-    return status || contents.n == 0 ? status : ica_target_refuse(path, err);
-}
-
-/* ---- Filling ----------------------------------------------------------------------------------
- */
+/* ---- Filling ---- */
 
 struct filling {
     const struct ica_folders *folders;
@@ -374,8 +203,8 @@ static enum ica_status gather_photo(struct filling *filling, struct ica_copy_fol
 static enum ica_status count_names(struct filling *filling, const struct ica_copy_folder *folder,
                                    struct ica_error *err)
 {
-    struct contents contents;
-    enum ica_status status = look_into(folder->fd, ".", is_group_folder, &contents, err);
+    struct ica_target_contents contents;
+    enum ica_status status = ica_target_look_into(folder->fd, &contents, err);
     filling->n_there += status ? 0 : contents.n;
     return status;
 }
@@ -564,8 +393,8 @@ static enum ica_status fill(struct filling *filling, struct ica_error *err)
 /* Whether the folder may be filled: it holds nothing but what this command would put there now. */
 static enum ica_status check_contents(struct filling *filling, struct ica_error *err)
 {
-    struct contents contents;
-    enum ica_status status = look_into(filling->root, ".", is_group_folder, &contents, err);
+    struct ica_target_contents contents;
+    enum ica_status status = ica_target_look_into(filling->root, &contents, err);
     if (status || contents.n == 0) {
         return status;
     }
@@ -586,22 +415,7 @@ static enum ica_status check_contents(struct filling *filling, struct ica_error 
                          "It is not empty, and contains %s. Choose a new or empty folder.", strays);
 }
 
-/* ---- From the first file to the last ----------------------------------------------------------
- */
-
-/* Leave the mark by which the next run knows that it may go on, and keep other processes out. */
-static enum ica_status leave_mark(int root, int *mark, struct ica_error *err)
-{
-    *mark = openat(root, MARK, O_WRONLY | O_CREAT | O_NOFOLLOW | O_CLOEXEC, 0666);
-    if (*mark < 0) {
-        return ica_error_set_errno(err, errno);
-    }
-    if (flock(*mark, LOCK_EX | LOCK_NB) && errno == EWOULDBLOCK) {
-        return ica_error_set(err, ICA_EBUSY, "Another process is writing to it.");
-    }
-    (void)!ica_file_write_all(*mark, MARK_TEXT, strlen(MARK_TEXT), NULL);
-    return ICA_OK;
-}
+/* ---- From the first file to the last ---- */
 
 static enum ica_status begin(struct filling *filling, struct ica_error *err)
 {
@@ -610,15 +424,15 @@ static enum ica_status begin(struct filling *filling, struct ica_error *err)
     filling->report.n_files = filling->report.n_of_before;
     filling->root = open(filling->folders->path, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
     enum ica_status status = filling->root < 0 ? ica_error_set_errno(err, errno) : ICA_OK;
-    bool resumes = !status && faccessat(filling->root, MARK, F_OK, 0) == 0;
+    bool resumes = !status && faccessat(filling->root, ICA_UNFINISHED_MARK, F_OK, 0) == 0;
     if (resumes) { /* partial files may only be removed under the lock */
-        status = leave_mark(filling->root, &filling->mark, err);
+        status = ica_target_claim(filling->root, &filling->mark, err);
     }
     if (resumes && !status) {
         ica_copy_clean(filling->root);
     }
     status = status || is_adding(filling) ? status : check_contents(filling, err);
-    status = status || resumes ? status : leave_mark(filling->root, &filling->mark, err);
+    status = status || resumes ? status : ica_target_claim(filling->root, &filling->mark, err);
     return status ? ica_error_prefix(err, status, "Folder %.300s: ", filling->folders->path)
                   : ICA_OK;
 }
@@ -667,16 +481,12 @@ static enum ica_status end(struct filling *filling, enum ica_status status, stru
     if (!status) {
         status = ica_copy_report_tell(&filling->report, folders->path, folders->quiet, err);
         if (!status) {
-            (void)unlinkat(filling->root, MARK, 0);
+            (void)unlinkat(filling->root, ICA_UNFINISHED_MARK, 0);
         }
     }
     ica_copy_report_clear(&filling->report);
-    if (filling->mark >= 0) {
-        (void)close(filling->mark);
-    }
-    if (filling->root >= 0) {
-        (void)close(filling->root);
-    }
+    ica_file_release(filling->mark);
+    ica_file_release(filling->root);
     return status;
 }
 
@@ -707,55 +517,4 @@ enum ica_status ica_folder_fill(const struct ica_folders *folders, const char *c
     status = status ? status : run(&filling, err);
     ica_companions_clear(&companions);
     return status;
-}
-
-/* ---- The folder of a gallery ---- */
-
-/* A file has a further suffix while it is being written. */
-static bool is_gallery_entry(int parent, const char *name)
-{
-    struct stat facts;
-    struct contents media;
-    if (fstatat(parent, name, &facts, AT_SYMLINK_NOFOLLOW)) {
-        return false;
-    }
-    return S_ISDIR(facts.st_mode)
-               ? strcmp(name, "media") == 0 &&
-                     !look_into(parent, name, is_gallery_entry, &media, NULL) && media.is_grouped
-               : fnmatch("@(index.html|+([0-9]).@(jpg|mp4))?(.+([0-9a-f]))", name, FNM_EXTMATCH) ==
-                     0;
-}
-
-static bool remove_gallery_entry(int parent, const char *name)
-{
-    struct contents media;
-    return is_gallery_entry(parent, name) &&
-           (unlinkat(parent, name, 0) == 0 ||
-            (!look_into(parent, name, remove_gallery_entry, &media, NULL) && media.is_grouped));
-}
-
-enum ica_status ica_gallery_folder_begin(const char *path, int *mark, struct ica_error *err)
-{
-    struct contents contents = {0};
-    enum ica_status status = make_target(path, &contents, err);
-    status = status ? status : look_into(AT_FDCWD, path, is_gallery_entry, &contents, err);
-    if (status || (contents.n > 0 && !(contents.is_unfinished && contents.is_grouped))) {
-        return status ? status : ica_target_refuse(path, err);
-    }
-    int root = open(path, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
-    if (root < 0) {
-        return ica_error_set_errno(err, errno);
-    }
-    status = leave_mark(root, mark, err);
-    status = status ? status : look_into(root, ".", remove_gallery_entry, &contents, err);
-    (void)close(root);
-    return status || contents.is_grouped ? status : ica_target_refuse(path, err);
-}
-
-void ica_gallery_folder_end(const char *path, int mark, bool is_complete)
-{
-    char *name = mark >= 0 && is_complete ? ica_file_path(path, MARK) : NULL;
-    (void)(name && unlink(name));
-    (void)(mark >= 0 && close(mark));
-    free(name);
 }

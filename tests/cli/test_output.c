@@ -11,6 +11,7 @@
 #include "base/text.h"
 #include "cli/console.h"
 #include "cli/contents_table.h"
+#include "cli/copies/copy_target.h"
 #include "cli/folders.h"
 #include "cli/progress.h"
 #include "cli/table.h"

@@ -12,6 +12,7 @@
 #include "cli/collections/collection_verbs.h"
 #include "cli/collections/export_check.h"
 #include "cli/console.h"
+#include "cli/copies/copy_target.h"
 #include "cli/folders.h"
 #include "cli/interrupt.h"
 #include "cli/listing.h"

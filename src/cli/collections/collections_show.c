@@ -13,6 +13,7 @@
 #include "cli/collections/export_check.h"
 #include "cli/collections/photo_gallery.h"
 #include "cli/console.h"
+#include "cli/copies/copy_target.h"
 #include "cli/folders.h"
 #include "cli/interrupt.h"
 #include "cli/listing.h"

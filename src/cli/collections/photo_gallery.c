@@ -13,7 +13,7 @@
 #include "application/runs/gallery_pictures.h"
 #include "cli/cluster_output.h"
 #include "cli/console.h"
-#include "cli/folders.h"
+#include "cli/copies/copy_target.h"
 #include "cli/interrupt.h"
 #include "cli/output_file.h"
 #include "domain/clustering/index_sort.h"

@@ -12,6 +12,7 @@
 #include "base/memory.h"
 #include "base/text.h"
 #include "cli/console.h"
+#include "cli/copies/copy_target.h"
 #include "cli/folders.h"
 #include "cli/listing.h"
 #include "cli/output_file.h"

@@ -7,6 +7,7 @@
 #include "base/file_io.h"
 #include "base/text.h"
 #include "cli/console.h"
+#include "cli/copies/copy_target.h"
 #include "cli/folders.h"
 #include "cli/interrupt.h"
 #include "cli/listing.h"

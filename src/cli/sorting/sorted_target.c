@@ -14,6 +14,7 @@
 #include "base/text.h"
 #include "cli/cluster_run.h"
 #include "cli/console.h"
+#include "cli/copies/copy_target.h"
 #include "cli/folders.h"
 #include "exports/confined_path.h"
 #include "exports/moves/absent_disk.h"
