@@ -20,7 +20,8 @@
 
 #define TEMPORARY   ".image-cluster-ai.part" /* one process at a time fills a folder */
 #define CHUNK_BYTES (64 * 1024)
-#define QUIET_S     5 /* see check_finished() */
+#define QUIET_S     5   /* a file that stays unchanged for this long counts as finished */
+#define MAX_SKEW_S  120 /* how far a file server's clock may be ahead of ours, or behind */
 
 static enum ica_status copy_bytes(int from, int to, const struct ica_monitor *monitor,
                                   struct ica_error *err)
@@ -245,14 +246,14 @@ static enum ica_status refuse_unfinished(struct ica_error *err)
 }
 
 /* Check that nobody writes to the file, or has since it had that stamp. Where the system cannot
- * tell who has it open, a file that was just written is watched for a moment. */
+ * tell who has it open, a file that may just have been written is watched for a moment. */
 static enum ica_status check_finished(const char *path, const struct ica_file_stamp *stamp,
                                       struct ica_error *err)
 {
     enum ica_writer_state state = ica_file_writer_state(path);
     int64_t age_s = time(NULL) - stamp->mtime_ns / 1000000000;
-    if (state == ICA_WRITER_UNKNOWN && age_s >= 0 && age_s < QUIET_S) {
-        (void)sleep((unsigned)(QUIET_S - age_s));
+    if (state == ICA_WRITER_UNKNOWN && llabs(age_s) < MAX_SKEW_S) {
+        (void)sleep(QUIET_S);
     }
     const struct ica_file_stamp now = ica_file_stamp(path);
     return state == ICA_HAS_WRITER || memcmp(&now, stamp, sizeof now) != 0 ? refuse_unfinished(err)
