@@ -10,14 +10,16 @@
 #include <string.h>
 
 #include "base/file_io.h"
+#include "base/order.h"
 #include "base/text.h"
 #include "support/files/system_folder.h"
 #include "support/files/unfinished_file.h"
 
-/* What holds for all files in and below a folder. */
+/* What holds for all files in and below a folder, as seen from one input. */
 struct verdict {
-    char *folder; /* owned; the key */
-    char *cause;  /* owned; NULL if there is no reason, or it is a parent's */
+    char *folder; /* owned */
+    size_t input_length;
+    char *cause; /* owned; NULL if there is no reason, or it is a parent's */
     struct ica_stay stay;
 };
 
@@ -66,7 +68,10 @@ static enum ica_stay_reason input_reason(const struct ica_stay_rules *rules, con
 
 static int by_folder(const void *a, const void *b)
 {
-    return strcmp(((const struct verdict *)a)->folder, ((const struct verdict *)b)->folder);
+    const struct verdict *x = a;
+    const struct verdict *y = b;
+    int order = ICA_ORDER(x->input_length, y->input_length);
+    return order ? order : strcmp(x->folder, y->folder);
 }
 
 static void verdict_free(void *item)
@@ -81,8 +86,9 @@ static const struct ica_stay *judge_parent(struct ica_stay_rules *rules, const c
                                            size_t input_length);
 
 /* False when out of memory. */
-static bool judge(struct ica_stay_rules *rules, struct verdict *verdict, size_t input_length)
+static bool judge(struct ica_stay_rules *rules, struct verdict *verdict)
 {
+    const size_t input_length = verdict->input_length;
     char above[PATH_MAX];
     const char *cause = verdict->folder;
     struct ica_stay *stay = &verdict->stay;
@@ -110,7 +116,8 @@ static const struct ica_stay *judge_parent(struct ica_stay_rules *rules, const c
     int length = (int)(ica_path_name(path) - path);
     (void)snprintf(folder, sizeof folder, "%.*s", length > 1 ? length - 1 : length, path);
     struct verdict *const *known =
-        tfind(&(struct verdict){.folder = folder}, &rules->folders, by_folder);
+        tfind(&(struct verdict){.folder = folder, .input_length = input_length}, &rules->folders,
+              by_folder);
     if (known) {
         return &(*known)->stay;
     }
@@ -119,7 +126,8 @@ static const struct ica_stay *judge_parent(struct ica_stay_rules *rules, const c
         return NULL;
     }
     verdict->folder = ica_text_copy(folder);
-    if (!verdict->folder || !judge(rules, verdict, input_length) ||
+    verdict->input_length = input_length;
+    if (!verdict->folder || !judge(rules, verdict) ||
         !tsearch(verdict, &rules->folders, by_folder)) {
         verdict_free(verdict);
         return NULL;
