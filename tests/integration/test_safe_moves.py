@@ -6,6 +6,8 @@ import os
 import pathlib
 import shutil
 import struct
+import subprocess
+import time
 
 import server as support
 from sorted_folder import (
@@ -82,16 +84,32 @@ class WhatStays(SafeMoves):
         self.sort(f"in --move-to {self.out}")
         self.assertEqual((self.sorted_file("new.jpg").read_bytes(), self.names("in")), (MUG, []))
 
-    def test_a_fresh_truncated_file_stays_if_its_writers_are_unknown(self):
-        self.write({"done.jpg": None, "new.jpg": MUG[:-3000], "old.jpg": MUG[:-2000]})
-        os.utime(self.inbox / "old.jpg", (1e9, 1e9))
+    def move_of_another_users_files(self):
+        """The command for it. The system will not tell it who has the files open."""
         without_leases = ["setpriv", "--bounding-set", "-lease", "--inh-caps", "-lease"]
         if os.geteuid() != 0 or self.run_command([*without_leases, "true"]).returncode:
             self.skipTest("only root can make another user's files")
         for path in self.inbox.iterdir():
             os.chown(path, 1234, 1234)
-        done = self.run_command([*without_leases, support.PROGRAM, "cluster", "in", "--move-to", "out", *QUICK])
+        return [*without_leases, support.PROGRAM, "cluster", "in", "--move-to", self.out, *QUICK]
+
+    def test_a_fresh_truncated_file_stays_if_its_writers_are_unknown(self):
+        self.write({"done.jpg": None, "new.jpg": MUG[:-3000], "old.jpg": MUG[:-2000]})
+        os.utime(self.inbox / "old.jpg", (1e9, 1e9))
+        done = self.run_command(self.move_of_another_users_files())
         self.assertEqual((done.returncode, self.names("in")), (0, ["new.jpg"]), done.stderr)
+
+    def test_a_file_is_watched_also_if_its_servers_clock_is_ahead(self):
+        self.out = self.new_folder(OTHER_DISK) / "out"
+        self.write({"a.jpg": MUG})
+        command = self.move_of_another_users_files()
+        with (self.inbox / "a.jpg").open("ab", buffering=0) as photo:
+            os.utime(photo.fileno(), (time.time() + 60,) * 2)
+            with subprocess.Popen(command, cwd=self.home, env={**os.environ, **self.variables}, stdout=subprocess.DEVNULL) as move:
+                while move.poll() is None and not any(self.out.glob("*/a.jpg")):
+                    time.sleep(0.05)
+                photo.write(b"more")
+        self.assertEqual((self.names("in"), self.names(self.out)), (["a.jpg"], []))
 
     def test_downloads_stay_but_a_truncated_photo_is_sorted(self):
         unfinished = {"a.jpg.part": MUG[:-3000], "a.jpg": b"", "Unconfirmed 7.crdownload": MUG, "b.jpg": MUG[:-3000],
@@ -117,6 +135,11 @@ class WhatStays(SafeMoves):
         self.assertEqual((self.names(), self.names("elsewhere"), len(answer["images"])), (["also.jpg", "mine.jpg"], ["a.jpg"], 2))
         for count in ("1 image not moved, being behind", "8 images not moved out of a repo", "2 images not moved out of another"):
             self.assertIn(count, self.messages)
+
+    def test_naming_one_file_of_a_repository_frees_no_other(self):
+        self.write({"site/.git/HEAD": b"", "site/a.jpg": None, "site/b.jpg": None, "site/img/c.jpg": None, "mine.jpg": None})
+        self.sort("-r in/site/a.jpg in --move-to out")
+        self.assertEqual((self.names(), self.names("in/site")), (["a.jpg", "mine.jpg"], ["HEAD", "b.jpg", "c.jpg"]))
 
     def test_a_catalogues_photos_need_the_flag(self):
         self.write({"a.jpg": None, "trip/b.jpg": None, "trip/.picasa.ini": b"", "work/2019/c.jpg": None, "work/Work.lrcat": b"",
@@ -176,6 +199,21 @@ class Disks(SafeMoves):
         self.write({"a.jpg": None})
         self.with_own_mounts(ABSENT_ORIGIN)
         self.assertEqual(self.names(), ["a.jpg"])
+
+    def test_a_file_that_never_fits_does_not_block_later_runs(self):
+        """As on FAT, whose files end at 4 GB."""
+        self.out = self.new_folder(OTHER_DISK) / "out"
+        self.write({"a.jpg": None})
+        self.sort(f"in --move-to {self.out}")
+        self.write({"large.jpg": None, "large.wav": bytes(2 << 20)})
+        for name in ("b.jpg", "c.jpg"):
+            self.write({name: None})
+            done = self.run_command(["env", "--ignore-signal=XFSZ", "prlimit", f"--fsize={1 << 20}", support.PROGRAM,
+                                     "cluster", "in", "--move-to", self.out, *QUICK])
+            self.assertIn("1 image was not moved", done.stderr)
+            self.assertEqual(self.names("in"), ["large.jpg", "large.wav"])
+        self.sort(f"in --move-to {self.out}")
+        self.assertEqual(self.names("in"), [])
 
     def test_known_folders_of_format_1(self):
         disk = (self.home / "disk").resolve()

@@ -188,6 +188,15 @@ enum ica_status ica_moving_run(const struct ica_settings *settings, struct ica_f
     return end(&self, status, err);
 }
 
+/* A file that never fits on the disk must not hold up new ones. So what has failed again is left to
+ * a new run, which meets it among the inputs. Only the pending run can reunite a shot, or add to
+ * the folders of events. */
+static bool leaves_rest_to_new_run(const struct moving *self)
+{
+    return ica_folder_moves_are_pending(self->moves.folder) && self->moves.n_parted == 0 &&
+           self->settings->grouping.clustering.strategy != ICA_STRATEGY_EVENTS;
+}
+
 enum ica_status ica_moving_resume(const struct ica_settings *settings, bool *has_resumed,
                                   struct ica_error *err)
 {
@@ -203,7 +212,14 @@ enum ica_status ica_moving_resume(const struct ica_settings *settings, bool *has
                              "it with --move-back.",
                              settings->move_to);
     }
-    return *has_resumed ? end(&self, ica_folder_moves_resume(&self.moves, err), err) : ICA_OK;
+    if (!*has_resumed) {
+        return ICA_OK;
+    }
+    enum ica_status status = ica_folder_moves_resume(&self.moves, err);
+    if (!status && leaves_rest_to_new_run(&self)) {
+        self.moves.n_failed = 0;
+    }
+    return end(&self, status, err);
 }
 
 enum ica_status ica_moving_undo(const struct ica_settings *settings, struct ica_error *err)

@@ -154,6 +154,8 @@ enum ica_status ica_shot_move(struct ica_photo_moves *moves, const struct ica_mo
     enum step steps[ICA_MAX_SHOT_FILES] = {NO_STEP};
     enum ica_status status = plan(shot, steps, err);
     status = status || moves->is_dry_run ? status : take_steps(shot, steps, moves->monitor, err);
+    moves->n_parted +=
+        status && !ica_path_exists(shot->files[0].from) && ica_path_exists(shot->files[0].to);
     for (size_t i = 0; i < shot->n && !status; i++) {
         if (steps[i] == NO_STEP) {
             continue;

@@ -30,6 +30,7 @@ struct ica_photo_moves {
     size_t n_related;
     size_t n_unfinished; /* photos that `cluster` leaves for a later run, which is no failure */
     size_t n_failed;
+    size_t n_parted; /* photos that have moved, and left a related file behind */
     enum ica_status first_failure;
 };
 
