@@ -239,9 +239,8 @@ static void tell_annotations(const struct ica_folder_plan *plan)
     ica_skipped_tell_annotations(n);
 }
 
-/* A journal that is there before the mark may be a stranger's, and the attribute would vouch for
- * it.
- */
+/* An undo trusts the journal of a folder that has the sorted attribute. One that is there already
+ * may be a stranger's, so its folder is marked with a file instead. */
 static void mark_target(const char *path)
 {
     char journal[PATH_MAX];

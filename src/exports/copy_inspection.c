@@ -106,8 +106,7 @@ static void note_namesakes(const char *folder, const char *rest, const char *suf
 
 enum annotations {
     TEXTS,
-    UNRELATED_FILES, /* with masks, but without the captions beside an image, which are companions
-                      */
+    UNRELATED_FILES, /* labels and masks, but not the captions that are copied with an image */
     ALL_WITH_LISTS,
 };
 

@@ -19,11 +19,12 @@
 #include "exports/moves/absent_disk.h"
 #include "exports/moves/known_folders.h"
 #include "exports/moves/move_undo.h"
+#include "exports/moves/staying_files.h"
 #include "support/files/system_folder.h"
 #include "support/files/unfinished_file.h"
 
 #define RUN_PREFIX    "sorting-" /* and a number */
-#define TRIED_SUFFIX  "-tried"   /* an undo has left these entries of the run */
+#define TRIED_SUFFIX  "-tried"   /* ends the name of a run whose undo has left some files */
 #define RUN_NAME_SIZE 64
 #define MAX_STALL_S   3600 /* after this long, a truncated file is taken to stay so */
 
@@ -89,8 +90,8 @@ static bool is_below_a_source(const char *home)
     return found;
 }
 
-/* `cluster` sets the attribute only on a folder that has no journal yet. So with both the attribute
- * and the owner, the journal was begun by this user. */
+/* `cluster` gives a folder the sorted attribute only while it has no journal. So a journal of this
+ * user in such a folder was begun here, and did not come with a download. */
 static enum ica_status check_trusted(const char *target, const struct ica_move_journal *journal,
                                      const char *run, struct ica_error *err)
 {
@@ -218,7 +219,7 @@ struct run {
     size_t n;
     size_t capacity;
     size_t checked_capacity;
-    size_t photo;                           /* the item that the shot at hand begins with */
+    size_t photo;                           /* the first item of the shot that is being added */
     const struct ica_planned_file *staying; /* the last photo that cannot move */
     struct ica_scratch texts;
 };
@@ -234,14 +235,11 @@ static bool may_be_growing(const char *path, const struct ica_result_image *imag
 static enum ica_status check_file(const char *path, const struct ica_result_image *image,
                                   char sha256[ICA_SHA256_TEXT_SIZE], struct ica_error *err)
 {
-    if (ica_path_is_link(path)) { /* once moved, it may lead nowhere */
-        return ica_error_set(err, ICA_EINVALID, "%.300s is a symbolic link.", path);
+    enum ica_status status = ica_stay_check_file(path, err);
+    if (!status && image && may_be_growing(path, image)) {
+        return ica_stay_explain((struct ica_stay){ICA_STAY_UNFINISHED, .cause = path}, err);
     }
-    if (ica_is_unfinished_download(path) || ica_file_writer_state(path) == ICA_HAS_WRITER ||
-        (image && may_be_growing(path, image))) {
-        return ica_error_set(err, ICA_EBUSY, "It is still being written.");
-    }
-    enum ica_status status = ica_file_hash(path, sha256, err);
+    status = status ? status : ica_file_hash(path, sha256, err);
     bool has_changed = !status && image && ica_media_hash_is_whole(&image->info) &&
                        strcmp(sha256, image->sha256) != 0;
     return has_changed ? ica_error_set(err, ICA_ECONFLICT, "It has changed since it was read.")
@@ -289,8 +287,10 @@ static enum ica_status add_entry(void *context, const struct ica_export_entry *e
     struct ica_error failure = {0};
     char sha256[ICA_SHA256_TEXT_SIZE];
     char path[PATH_MAX];
-    if (realpath(entry->source, path) ? check_file(entry->source, image, sha256, &failure)
-                                      : ica_error_set_errno(&failure, errno)) {
+    enum ica_status status = realpath(entry->source, path)
+                                 ? check_file(entry->source, image, sha256, &failure)
+                                 : ica_error_set_errno(&failure, errno);
+    if (status) {
         run->n = run->photo;
         run->staying = entry->owner;
         note_staying(run->moves, entry->owner->path, &failure);

@@ -19,8 +19,8 @@ enum ica_status ica_folder_moves_run(struct ica_photo_moves *moves, struct ica_f
 
 bool ica_folder_moves_are_pending(const char *folder);
 
-/* A journal may be a stranger's, and name any folder. So the next two fail with ICA_EDENIED if it
- * names one that is not in or below a folder that the user has given here. */
+/* Remember that the user moves files from this folder, or from the folder of this file. A journal
+ * may be a stranger's, so resuming and undoing fail with ICA_EDENIED if it names any other. */
 void ica_folder_moves_trust(const char *input);
 
 /* Complete the pending run. */

@@ -116,7 +116,8 @@ static size_t in_turn(const struct ica_moved_shot *shot, size_t turn)
     return shot->is_going_back ? shot->n - 1 - turn : turn;
 }
 
-/* Not even Ctrl-C interrupts this. What fails is left for the journal. */
+/* Reverse the first `n_turns` steps, even after Ctrl-C. A file that cannot return is still in the
+ * journal, so a resume or an undo finds it. */
 static void take_back(const struct ica_moved_shot *shot, const enum step steps[], size_t n_turns)
 {
     for (size_t turn = n_turns; turn-- > 0;) {

@@ -135,6 +135,16 @@ static const struct ica_stay *judge_parent(struct ica_stay_rules *rules, const c
     return &verdict->stay;
 }
 
+static enum ica_stay_reason file_reason(const char *path, bool only_unfinished)
+{
+    if (!only_unfinished && ica_path_is_link(path)) { /* once moved, it may lead nowhere */
+        return ICA_STAY_LINKED;
+    }
+    return ica_is_unfinished_download(path) || ica_file_writer_state(path) == ICA_HAS_WRITER
+               ? ICA_STAY_UNFINISHED
+               : ICA_STAY_NONE;
+}
+
 enum ica_status ica_stay_find(struct ica_stay_rules *rules, const char *path, size_t input_length,
                               struct ica_stay *out, struct ica_error *err)
 {
@@ -144,12 +154,9 @@ enum ica_status ica_stay_find(struct ica_stay_rules *rules, const char *path, si
     }
     if (of_folder->reason) {
         *out = *of_folder;
-    } else if (!rules->only_unfinished && ica_path_is_link(path)) {
-        *out = (struct ica_stay){ICA_STAY_LINKED, path, input_length == 0};
-    } else if (ica_is_unfinished_download(path) || ica_file_writer_state(path) == ICA_HAS_WRITER) {
-        *out = (struct ica_stay){ICA_STAY_UNFINISHED, path, false};
     } else {
-        *out = (struct ica_stay){0};
+        enum ica_stay_reason reason = file_reason(path, rules->only_unfinished);
+        *out = (struct ica_stay){reason, path, reason == ICA_STAY_LINKED && input_length == 0};
     }
     return ICA_OK;
 }
@@ -169,6 +176,11 @@ enum ica_status ica_stay_explain(struct ica_stay stay, struct ica_error *err)
     }
     return ica_error_set(err, stay.reason == ICA_STAY_UNFINISHED ? ICA_EBUSY : ICA_EINVALID,
                          "%.300s %s", stay.cause, texts[stay.reason]);
+}
+
+enum ica_status ica_stay_check_file(const char *path, struct ica_error *err)
+{
+    return ica_stay_explain((struct ica_stay){file_reason(path, false), .cause = path}, err);
 }
 
 void ica_stay_rules_clear(struct ica_stay_rules *rules)

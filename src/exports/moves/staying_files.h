@@ -41,6 +41,9 @@ enum ica_status ica_stay_find(struct ica_stay_rules *rules, const char *path, si
 /* The reason as an error: ICA_OK for none, ICA_EBUSY for an unfinished file, else ICA_EINVALID. */
 enum ica_status ica_stay_explain(struct ica_stay stay, struct ica_error *err) ICA_MUST_CHECK;
 
+/* Like ica_stay_explain(), for the reasons that lie in the file itself and not in its folders. */
+enum ica_status ica_stay_check_file(const char *path, struct ica_error *err) ICA_MUST_CHECK;
+
 void ica_stay_rules_clear(struct ica_stay_rules *rules);
 
 #endif

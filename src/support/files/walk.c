@@ -77,7 +77,7 @@ struct walk {
     struct ica_inode_set entered;
     struct ica_inode_set files;
     size_t root;     /* bytes of the folder that was given */
-    bool is_at_link; /* the entry at hand is a symbolic link */
+    bool is_at_link; /* the entry that is being added is a symbolic link */
     struct ica_found_list *list;
     struct ica_error *err;
 };

@@ -39,7 +39,7 @@ static bool contains(const struct path_set *set, const char *path)
     return i < set->n && strcmp(set->paths[i], path) == 0;
 }
 
-/* False when out of memory, as for all that add something. */
+/* False when out of memory, like every add_*() of this file. */
 static bool add_path(struct path_set *set, const char *path)
 {
     if (contains(set, path)) {
@@ -62,7 +62,7 @@ static size_t read_entries(struct ica_folder_entries *entries, const char *folde
     return ica_folder_entries_read(entries, folder, NULL, 0, NULL) ? 0 : entries->n;
 }
 
-/* What a listing has of exports. */
+/* The parts of Takeout exports that a listing has files of. */
 struct listed {
     struct path_set parts;
     struct path_set folders; /* those with files, without the path of their part */

@@ -62,8 +62,8 @@ static bool has_lasting_inodes(const char *path)
            (system.f_type != FAT_MAGIC && system.f_type != EXFAT_MAGIC);
 }
 
-/* The subfolder of the previous file. Resolving each file's path would take longer than the walk.
- */
+/* The answer for the previous file's folder, since resolving the path of each file would take
+ * longer than the walk. */
 struct last_parent {
     char path[PATH_MAX]; /* relative; "" at first, which is the folder itself */
     bool is_outside;
