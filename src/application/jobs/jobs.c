@@ -6,6 +6,7 @@
 #include "application/jobs/jobs.h"
 
 #include <pthread.h>
+#include <stdarg.h>
 #include <stdatomic.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -18,6 +19,7 @@
 #include "application/jobs/shared_batches.h"
 #include "base/deadline.h"
 #include "base/log.h"
+#include "base/text.h"
 #include "domain/stages.h"
 
 #define AREA            "jobs"
@@ -134,6 +136,19 @@ static enum ica_status update_under_lease(struct work *work, struct ica_collecti
     return status;
 }
 
+__attribute__((format(printf, 2, 3))) static void add_to_message(struct ica_job *job,
+                                                                 const char *format, ...)
+{
+    size_t used = strlen(job->message);
+    if (used > 0 && used + 1 < sizeof job->message) {
+        job->message[used++] = ' ';
+    }
+    va_list args;
+    va_start(args, format);
+    (void)vsnprintf(job->message + used, sizeof job->message - used, format, args);
+    va_end(args);
+}
+
 /* Summarise a successful update in the job's message. */
 static void write_summary(struct ica_job *job, const struct ica_collection_summary *summary)
 {
@@ -148,23 +163,17 @@ static void write_summary(struct ica_job *job, const struct ica_collection_summa
                        summary->n_failed, summary->failure);
     }
     if (*summary->like_hidden) {
-        size_t used = strlen(job->message);
-        (void)snprintf(job->message + used, sizeof job->message - used, "%s%s", used ? " " : "",
-                       summary->like_hidden);
+        add_to_message(job, "%s", summary->like_hidden);
     }
     if (summary->n_private > 0) {
-        size_t used = strlen(job->message);
-        (void)snprintf(job->message + used, sizeof job->message - used,
-                       "%sHid %zu %s " ICA_PRIVATE_PHOTOS ".", used ? " " : "", summary->n_private,
-                       summary->n_private == 1 ? "photo" : "photos");
+        add_to_message(job, "Hid %zu photo%s " ICA_PRIVATE_PHOTOS ".", summary->n_private,
+                       ica_plural(summary->n_private));
     }
     if (summary->n_outside > 0) {
-        size_t used = strlen(job->message);
-        (void)snprintf(job->message + used, sizeof job->message - used,
-                       "%sLeft out %zu %s that links lead to outside the folder. A server includes "
-                       "such files only with --follow-links-to.",
-                       used ? " " : "", summary->n_outside,
-                       summary->n_outside == 1 ? "file" : "files");
+        add_to_message(job,
+                       "Left out %zu file%s that links lead to outside the folder. A server "
+                       "includes such files only with --follow-links-to.",
+                       summary->n_outside, ica_plural(summary->n_outside));
     }
 }
 

@@ -223,8 +223,8 @@ static enum ica_status prefer_namesakes(const struct ica_sorted_target *self,
     return status;
 }
 
-/* An unclustered image leaves only for a new folder. For the others it has been found unfit before,
- * or the user has taken it out. */
+/* An image leaves `unclustered` only for a new folder: it did not fit the existing ones when it was
+ * sorted, or the user has taken it out of one. */
 static bool is_gathered(const struct ica_sorted_target *self, const struct joint_list *list,
                         size_t i)
 {

@@ -19,7 +19,7 @@ struct ica_succession {
     bool is_apart;           /* the heir stays in another group */
     bool was_apart;          /* the heir may have been in another group when a decision was made */
     bool starts_hidden;      /* the image has ICA_HIDING_TRAITS */
-    bool heir_starts_hidden; /* likewise */
+    bool heir_starts_hidden; /* the heir has them */
 };
 
 typedef enum ica_status ica_rewrite_decision(void *context, const struct ica_decision *decision,

@@ -17,7 +17,7 @@
 #define BATCH_BYTES     ((size_t)64 << 20) /* a batch ends once it is this large */
 #define BURST_S         600 /* dates that differ by more were corrected, or are unrelated */
 #define MIN_EDIT_SCORE  0.7
-#define MIN_DATED_SCORE 0.4 /* is enough if the capture times are equal */
+#define MIN_DATED_SCORE 0.4 /* the score that suffices if the capture times are equal */
 
 struct stored {
     const struct ica_collection_image *image;
@@ -106,8 +106,11 @@ bool ica_may_be_edit(const struct ica_image_info *stored, const struct ica_minia
 {
     int64_t gap_s = date_gap_s(stored, info);
     struct ica_miniature loaded;
-    if (is_burst(gap_s) || !ica_miniature_load(before, &loaded)) {
-        return !is_burst(gap_s);
+    if (is_burst(gap_s)) {
+        return false;
+    }
+    if (!ica_miniature_load(before, &loaded)) { /* nothing speaks against it */
+        return true;
     }
     double score = ica_picture_edit_score(&loaded, now);
     ica_miniature_clear(&loaded);
