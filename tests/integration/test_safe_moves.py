@@ -200,20 +200,28 @@ class Disks(SafeMoves):
         self.with_own_mounts(ABSENT_ORIGIN)
         self.assertEqual(self.names(), ["a.jpg"])
 
+    def move_only_small_files(self):
+        """As onto FAT, whose files end at 4 GB."""
+        done = self.run_command(["env", "--ignore-signal=XFSZ", "prlimit", f"--fsize={1 << 20}", support.PROGRAM,
+                                 "cluster", "in", "--move-to", self.out, *QUICK])
+        self.assertIn("1 image was not moved", done.stderr)
+
     def test_a_file_that_never_fits_does_not_block_later_runs(self):
-        """As on FAT, whose files end at 4 GB."""
         self.out = self.new_folder(OTHER_DISK) / "out"
         self.write({"a.jpg": None})
         self.sort(f"in --move-to {self.out}")
         self.write({"large.jpg": None, "large.wav": bytes(2 << 20)})
         for name in ("b.jpg", "c.jpg"):
             self.write({name: None})
-            done = self.run_command(["env", "--ignore-signal=XFSZ", "prlimit", f"--fsize={1 << 20}", support.PROGRAM,
-                                     "cluster", "in", "--move-to", self.out, *QUICK])
-            self.assertIn("1 image was not moved", done.stderr)
+            self.move_only_small_files()
             self.assertEqual(self.names("in"), ["large.jpg", "large.wav"])
+        # As after a kill: the photo has moved, and only the pending run knows of its related file.
+        place = (self.out / JOURNAL).read_text().rpartition("\tlarge.jpg\t")[2].split("\t")[0]
+        shutil.move(self.inbox / "large.jpg", self.out / place)
+        self.write({"d.jpg": None})
+        self.move_only_small_files()
         self.sort(f"in --move-to {self.out}")
-        self.assertEqual(self.names("in"), [])
+        self.assertEqual((self.names("in"), self.sorted_file("large.wav").parent), ([], (self.out / place).parent))
 
     def test_known_folders_of_format_1(self):
         disk = (self.home / "disk").resolve()
