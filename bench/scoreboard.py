@@ -83,6 +83,7 @@ DEFAULT_MODEL_WEIGHT = 0.63  # as in joined_features.c
 NEIGHBOURS, EVOC_COMPONENTS = 10, 4
 MIN_NAME_COSINE = 0.5
 EMPTY_NAME = re.compile(r"\(\d+\)$|^(other|more|unnamed) |\bpictures?\b")
+HANDFUL, HANDFUL_DRAWS = 5, 20
 UPLOAD_SIZES, UPLOAD_DRAWS = (20, 60, 150), 10
 MIXED_POOLS, MIXED_SIZES, MIXED_DRAWS, COMPANY = ("mixed", "mixed-unseen"), (12, 25, 60), 30, 3
 COLUMNS, CELL, TITLE = 8, 64, 16
@@ -350,7 +351,7 @@ def sort_into(args: argparse.Namespace, sets: list[list[Item]], names: list[str]
 def print_into(args: argparse.Namespace) -> None:
     """In a long tail, the first class keeps all its images, the second half of them, the third a third, and so on."""
     print("| `--into` | accuracy | nearest name | in a long tail | nearest name | among ordinary photos | those kept out "
-          "| without every third name | those kept out |")
+          "| without every third name | those kept out | in draws of five | nearest name |")
     table = {}
     for name in INTO_SETS:
         items, rng = load(args.bin, name), random.Random(name)
@@ -359,11 +360,13 @@ def print_into(args: argparse.Namespace) -> None:
                 for item in kind[:max(1, len(kind) // rank)]]
         among = items + rng.sample(load(args.bin, "flickr8k"), len(items) // 2)
         phrases = [f"a {kind}" for kind in names]
+        draws = [rng.sample(items, HANDFUL) for _ in range(HANDFUL_DRAWS)]
         nearest = [np.mean(np.array(names)[nearest_phrases(part, phrases)] == [item.kind for item in part])
-                   for part in (items, tail)]
-        whole, in_tail, in_library = sort_into(args, [items, tail, among], names)
+                   for part in (items, tail, list(itertools.chain(*draws)))]
+        whole, in_tail, in_library, *in_draws = sort_into(args, [items, tail, among, *draws], names)
         fewer = sort_into(args, [items], [kind for i, kind in enumerate(names) if i % 3 != 2])[0]
-        table[name] = [whole[0], nearest[0], in_tail[0], nearest[1], *in_library, *fewer]
+        table[name] = [whole[0], nearest[0], in_tail[0], nearest[1], *in_library, *fewer,
+                       np.mean([accuracy for accuracy, _ in in_draws]), nearest[2]]
         print(f"| {name} | {' | '.join(f'{cell:.2f}' for cell in table[name])} |", flush=True)
     print(f"| mean of {len(table)} | {' | '.join(f'{cell:.3f}' for cell in np.mean(list(table.values()), axis=0))} |")
     print(f"| largest loss | {largest_loss({name: row[1] - row[0] for name, row in table.items()})} "

@@ -57,6 +57,16 @@ def sprite(rng):
     return bitmap(40, lambda x, y: blocks[min(x, 39 - x) // 4, y // 4] if 4 <= min(x, y) and max(x, y) < 36 else WHITE)
 
 
+def cell(rng):
+    """Grey grains between dark bars, like an inspector's shot of a solar cell."""
+    grains = collections.defaultdict(lambda: rng.randrange(90, 130))
+
+    def colour_at(x, y):
+        is_dark = y % 43 in (20, 21, 22) or min(x, y, SIDE - 1 - x, SIDE - 1 - y) < 3
+        return (30 if is_dark else grains[x // 6, y // 6],) * 3
+    return bitmap(SIDE, colour_at)
+
+
 class Categories(unittest.TestCase):
     def setUp(self):
         self.models = hub.pull(SIGLIP)
@@ -95,6 +105,16 @@ class Categories(unittest.TestCase):
         self.assert_mostly(self.sort("--into", ",".join(kinds)), {kind: kind for kind in kinds})
         for counts in self.sort("--into", "cats, zebras").values():
             self.assertEqual(list(counts), ["Other photos"])
+
+    def test_a_few_images_of_one_kind_are_placed_although_every_name_is_weak(self):
+        self.draw("cell", cell)
+        self.draw("pie", pie)
+        for file in sorted((self.folder / "pie").iterdir())[1:]:
+            file.unlink()
+        counts = self.sort("--into", "good cells, bad cells")
+        self.assertNotIn("Other photos", counts["cell"])
+        self.assertEqual(list(counts["pie"]), ["Other photos"])
+        self.assertEqual(list(self.sort("--into", "cats, zebras")["cell"]), ["Other photos"])
 
     @unittest.skipUnless(CONCEPTS.is_dir(), "no reference data at ICA_TEST_PHOTOS")
     def test_names_are_read_as_typed_and_keep_their_kinds(self):

@@ -6,8 +6,8 @@
  *
  * The user's own names have no prompt for "Other photos". So an image goes there if it falls too
  * far short of its category's best images, and the more readily the more it resembles those that
- * did. But it stays if it looks like the members of two categories: then the names divide one kind
- * of image, such as solar cells by their defects, and a low logit only shows that SigLIP is unsure.
+ * did. But it stays if it looks like the images that were placed: then the names divide one kind of
+ * image, such as solar cells by their defects, and a low logit only shows that SigLIP is unsure.
  *
  * The constants were chosen on the development sets that docs/group-by.md lists. */
 #include "domain/themes/classification.h"
@@ -35,13 +35,12 @@
 #define SUPPORT_WEIGHT  6.0
 #define NEUTRAL_SUPPORT 0.06
 /* All bars follow the log of the share of other photos, between these shares. */
-#define OTHER_PRIOR 2.0
-#define FEW_OTHERS  0.05
-#define MANY_OTHERS 0.5
-/* Likeness counts only once the bars have removed the images that were placed by chance, which
- * would bring their look-alikes along. */
-#define LIKENESS_ROUND 3
-#define ALIKE_COSINE   0.85
+#define OTHER_PRIOR  2.0
+#define FEW_OTHERS   0.05
+#define MANY_OTHERS  0.5
+#define ALIKE_COSINE 0.85 /* an image looks like others from this cosine to their mean */
+/* Up to this logit, plus the log of the number of names, the best name matches only by chance. */
+#define CHANCE_LOGIT (-2.5)
 /* The weight of a colour's pixels. Estimated embeddings hardly know colours. */
 #define PIXEL_WEIGHT          1.0
 #define ESTIMATE_PIXEL_WEIGHT 12.0
@@ -66,8 +65,6 @@ struct tally {
     double bar;    /* the logit below which an image does not fit */
     double square; /* the squared length of the sum of its members' vectors */
     size_t n_members;
-    double look_square; /* the squared length of its `looks` */
-    double centre_look; /* their product with the centre */
 };
 
 struct job {
@@ -75,17 +72,15 @@ struct job {
     struct rule rule;
     bool has_own_names;
     size_t n, n_categories, dim;
-    size_t *order;   /* rows sorted by content; all sums use this order */
-    float **vectors; /* per row its embedding; later centred and of length 1 */
-    double *centre;
-    float *distances;  /* per row, from its embedding to the centre */
+    size_t *order;     /* rows sorted by content; all sums use this order */
+    float **vectors;   /* per row its embedding; later centred and of length 1 */
     double *mean_name; /* the mean embedding of the vocabulary's names */
     float *logits;     /* n x n_categories */
     int32_t *labels;
     float *confidences;
     struct tally *tallies;
-    float **sums;  /* per category, the sum of its members' vectors */
-    float **looks; /* per category, the sum of its members' embeddings before they were centred */
+    float **sums;   /* per category, the sum of its members' vectors */
+    bool *is_alike; /* per row: it looks like the placed images, and so is never rejected */
     int round;
     double bar_shift;
 };
@@ -187,17 +182,17 @@ static double find_bar(const struct job *job, size_t category)
 
 /* ---- Comparing images with each other -------------------------------------------------------- */
 
-static void centre_vectors(const struct job *job)
+/* `centre` starts all zero. */
+static void centre_vectors(const struct job *job, double centre[])
 {
     for (size_t i = 0; i < job->n; i++) {
-        ica_add_scaled(job->centre, job->vectors[job->order[i]],
-                       1 / (double)(job->n + CENTRE_PRIOR), job->dim);
+        ica_add_scaled(centre, job->vectors[job->order[i]], 1 / (double)(job->n + CENTRE_PRIOR),
+                       job->dim);
     }
     for (size_t row = 0; row < job->n; row++) {
         for (size_t k = 0; k < job->dim; k++) {
-            job->vectors[row][k] -= (float)job->centre[k];
+            job->vectors[row][k] -= (float)centre[k];
         }
-        job->distances[row] = (float)sqrt(ica_dot(job->vectors[row], job->vectors[row], job->dim));
         (void)ica_unit_length(job->vectors[row], job->dim, job->vectors[row]);
     }
 }
@@ -233,23 +228,58 @@ static void tally_members(struct job *job, double sum[])
     }
 }
 
-/* An embedding is the centre plus the row's vector times its distance. `sum` is working memory. */
-static void tally_looks(const struct job *job, double sum[])
+/* While no image is placed, all of them stand in. Estimates are too close to each other to tell. */
+static bool is_example(const struct job *job, size_t row)
 {
-    for (size_t c = 1; c < job->n_categories; c++) {
-        struct tally *tally = &job->tallies[c];
-        memset(sum, 0, job->dim * sizeof *sum);
-        for (size_t i = 0; i < job->n; i++) {
-            size_t row = job->order[i];
-            if (job->labels[row] == (int32_t)c) {
-                ica_add_scaled(sum, job->vectors[row], job->distances[row], job->dim);
-            }
+    bool any_placed = job->round > 0 && job->tallies[ICA_OTHER_CATEGORY].n_members < job->n;
+    return job->input->images.siglip[row] &&
+           (!any_placed || job->labels[row] != ICA_OTHER_CATEGORY);
+}
+
+static double best_logit(const struct job *job, size_t row)
+{
+    double best = -HUGE_VAL;
+    for (size_t c = 0; c < job->n_categories; c++) {
+        best = fmax(best, (double)job->logits[row * job->n_categories + c]);
+    }
+    return best;
+}
+
+/* Mark the images that look like the other placed ones. They are judged together: one mug that was
+ * placed among "cats" by chance must not bring all mugs along. `sum` is working memory. */
+static void find_lookalikes(const struct job *job, double sum[])
+{
+    const float *const *siglip = job->input->images.siglip;
+    size_t n_examples = 0;
+    memset(sum, 0, job->dim * sizeof *sum);
+    for (size_t i = 0; i < job->n; i++) {
+        const float *embedding = siglip[job->order[i]];
+        if (is_example(job, job->order[i])) {
+            ica_add_scaled(sum, embedding, 1 / sqrt(ica_dot(embedding, embedding, job->dim)),
+                           job->dim);
+            n_examples++;
         }
-        for (size_t k = 0; k < job->dim; k++) {
-            job->looks[c][k] = (float)(sum[k] + (double)tally->n_members * job->centre[k]);
+    }
+    double square = 0;
+    for (size_t k = 0; k < job->dim; k++) {
+        square += sum[k] * sum[k];
+    }
+    double chance = CHANCE_LOGIT + log((double)(job->n_categories - 1));
+    double surplus = 0;
+    for (size_t i = 0; i < job->n; i++) {
+        size_t row = job->order[i];
+        size_t own = is_example(job, row);
+        job->is_alike[row] = false;
+        if (siglip[row] && n_examples > own) {
+            double product = ica_dot_mixed(sum, siglip[row], job->dim) /
+                             sqrt(ica_dot(siglip[row], siglip[row], job->dim));
+            job->is_alike[row] = product - (double)own >
+                                 ALIKE_COSINE * sqrt(square + (double)own * (1 - 2 * product));
         }
-        tally->look_square = ica_dot(job->looks[c], job->looks[c], job->dim);
-        tally->centre_look = ica_dot_mixed(job->centre, job->looks[c], job->dim);
+        surplus += job->is_alike[row] ? best_logit(job, row) - chance : 0;
+    }
+    if (surplus < 0) {
+        memset(job->is_alike, 0, job->n * sizeof *job->is_alike);
     }
 }
 
@@ -288,26 +318,6 @@ static double cosine_to_members(const struct job *job, size_t row, size_t catego
            sqrt(job->tallies[category].square + own * (1 - 2 * product) + 1);
 }
 
-static bool uses_likeness(const struct job *job)
-{
-    return job->has_own_names && job->round >= LIKENESS_ROUND;
-}
-
-/* From the products of a row's vector with the categories' looks. Estimates are too close to each
- * other to tell. */
-static bool is_like_two_categories(const struct job *job, size_t row, const double products[])
-{
-    size_t n_alike = 0;
-    for (size_t c = 1; c < job->n_categories && job->input->images.siglip[row]; c++) {
-        const struct tally *tally = &job->tallies[c];
-        size_t own = job->labels[row] == (int32_t)c;
-        double product = tally->centre_look + (double)job->distances[row] * products[c];
-        double square = tally->look_square + (double)own * (1 - 2 * product);
-        n_alike += tally->n_members > own && product - (double)own > ALIKE_COSINE * sqrt(square);
-    }
-    return n_alike >= 2;
-}
-
 /* Replace a row's products with the categories' sums by its scores for them. */
 static void weigh(const struct job *job, size_t row, double values[])
 {
@@ -322,7 +332,7 @@ static void weigh(const struct job *job, size_t row, double values[])
         values[c] = (double)job->logits[row * job->n_categories + c] +
                     job->rule.pull * (cosine - TYPICAL_COSINE);
     }
-    if (job->has_own_names) {
+    if (job->has_own_names && !job->is_alike[row]) {
         size_t best = highest(values, job->n_categories);
         values[ICA_OTHER_CATEGORY] = job->tallies[best].bar + job->bar_shift -
                                      support(job, row, best) + job->rule.pull * to_others;
@@ -368,17 +378,9 @@ static void assign_block(void *context, size_t first, size_t n, struct ica_scrat
     const struct job *job = context;
     double *products =
         multiply(job, first, n, (const float *const *)job->sums, job->n_categories, scratch);
-    const double *likenesses =
-        uses_likeness(job)
-            ? multiply(job, first, n, (const float *const *)job->looks, job->n_categories, scratch)
-            : NULL;
     for (size_t i = 0; i < n && !scratch->failed; i++) {
         double *values = products + i * job->n_categories;
         weigh(job, first + i, values);
-        if (likenesses &&
-            is_like_two_categories(job, first + i, likenesses + i * job->n_categories)) {
-            values[ICA_OTHER_CATEGORY] = -HUGE_VAL;
-        }
         assign(job, first + i, values);
     }
 }
@@ -401,18 +403,18 @@ static enum ica_status refine(struct job *job, struct ica_work work, double sum[
     if (job->rule.applies_to == NO_PEOPLE && is_catalogue(job)) {
         job->rule.applies_to = ANY_PHOTOS;
     }
-    centre_vectors(job);
+    centre_vectors(job, sum);
     shift_bars(job, 0);
     for (;;) {
+        if (job->has_own_names) {
+            find_lookalikes(job, sum);
+        }
         enum ica_status status = ica_block_loop_run(&loop, work, err);
         if (status || job->round == ROUNDS || job->rule.pull == 0) {
             return status;
         }
         job->round++;
         tally_members(job, sum);
-        if (uses_likeness(job)) {
-            tally_looks(job, sum);
-        }
     }
 }
 
@@ -446,9 +448,7 @@ enum ica_status ica_classify(const struct ica_classification *input, struct ica_
     job.logits = ica_scratch_array(&scratch, job.n, job.n_categories * sizeof *job.logits);
     job.tallies = ica_scratch_array(&scratch, job.n_categories, sizeof *job.tallies);
     job.sums = ica_scratch_matrix(&scratch, job.n_categories, job.dim);
-    job.looks = ica_scratch_matrix(&scratch, job.n_categories, job.dim);
-    job.centre = ica_scratch_array(&scratch, job.dim, sizeof *job.centre);
-    job.distances = ica_scratch_array(&scratch, job.n, sizeof *job.distances);
+    job.is_alike = ica_scratch_array(&scratch, job.n, sizeof *job.is_alike);
     job.mean_name = ica_scratch_array(&scratch, job.dim, sizeof *job.mean_name);
     double *sum = ica_scratch_array(&scratch, job.dim, sizeof *sum);
     enum ica_status status = scratch.failed ? ica_error_nomem(err, "the categories")
