@@ -7,8 +7,9 @@ candidates, and with a complete SigLIP index.
 
 PHOTOS has a folder for each kind, whose name is the query; six photos of each are used. STORE holds
 SigLIP; without it only the first figure is measured. Reports the mean average precision (mAP), and
-mean precision and recall at the program's own cut-off. The photos are copied under meaningless
-names, because file names match too.
+mean precision and recall at the program's own cut-off. The last lines compare each query with
+SigLIP's plain cosine, which uses none of the program's tables. The photos are copied under
+meaningless names, because file names match too.
 """
 import argparse
 import hashlib
@@ -24,6 +25,7 @@ from measure import clean_environment, find_images, run
 SIGLIP = "siglip-base-patch16-224"
 PER_KIND = 6
 EVERYTHING = ["--no-update", "--limit", "10000"]
+CLEARLY_WORSE = 0.1  # in average precision
 
 
 class Outcome(NamedTuple):
@@ -52,11 +54,11 @@ class Trial:
         found = json.loads(self.call(store, index, "search", "--format", "json", *flags, query))
         return [self.kind_of[result["image_id"]] == kind for result in found["results"]]
 
-    def measure(self, store: pathlib.Path, index: str, kind: str, query: str) -> Outcome:
+    def measure(self, store: pathlib.Path, index: str, kind: str, query: str, *flags: str) -> Outcome:
         n_wanted = sum(other == kind for other in self.kind_of.values())
-        ranking = self.hits(store, index, kind, query, *EVERYTHING, "--threshold", "0")
+        ranking = self.hits(store, index, kind, query, *EVERYTHING, *flags, "--threshold", "0")
         ranks = [rank for rank, hit in enumerate(ranking, 1) if hit]
-        kept = self.hits(store, index, kind, query, *EVERYTHING)
+        kept = self.hits(store, index, kind, query, *EVERYTHING, *flags)
         return Outcome(sum(n / rank for n, rank in enumerate(ranks, 1)) / n_wanted,
                        sum(kept) / len(kept) if kept else None, sum(kept) / n_wanted)
 
@@ -75,6 +77,15 @@ def report(title: str, outcomes: dict[str, Outcome], *, lists_each: bool) -> Non
           f"no result for {len(outcomes) - len(precisions)} of {len(outcomes)}", flush=True)
     for query, one in sorted(outcomes.items(), key=lambda item: item[1].average_precision) if lists_each else []:
         print(f"    {one.average_precision:.2f}  {query}")
+
+
+def compare(ours: dict[str, Outcome], plain: dict[str, Outcome]) -> None:
+    losses = {query: plain[query].average_precision - one.average_precision for query, one in ours.items()}
+    worse = sorted((query for query in losses if losses[query] > CLEARLY_WORSE), key=lambda query: -losses[query])
+    print(f"{'plain cosine':16} mAP {statistics.mean(one.average_precision for one in plain.values()):.3f}  "
+          f"better by more than {CLEARLY_WORSE} for {len(worse)} of {len(ours)}")
+    for query in worse:
+        print(f"    {losses[query]:.2f}  {query}")
 
 
 def main() -> None:
@@ -100,8 +111,10 @@ def main() -> None:
         report("50 candidates", {query: trial.measure_first_search(args.store, kind, query) for kind, query in queries},
                lists_each=args.each)
         trial.call(args.store, "default.db", "index", "update", "--model", SIGLIP)
-        report("complete", {query: trial.measure(args.store, "default.db", kind, query) for kind, query in queries},
-               lists_each=args.each)
+        complete = {query: trial.measure(args.store, "default.db", kind, query) for kind, query in queries}
+        report("complete", complete, lists_each=args.each)
+        compare(complete, {query: trial.measure(args.store, "default.db", kind, query, "--model", SIGLIP)
+                           for kind, query in queries})
 
 
 if __name__ == "__main__":

@@ -271,6 +271,54 @@ static void test_a_wrong_correction_does_not_hide_what_the_sentence_matches(void
     assert_true(score("poppy", evidence) > 0.9);
 }
 
+/* `typed` and `vocabulary` are the log-odds of the whole text and of its first term. */
+static double score_words(const char *text, double typed, double vocabulary)
+{
+    return score(
+        text, (struct ica_match_evidence){
+                  .seen = 1, .odds = {vocabulary}, .has_sentence = true, .sentence_odds = typed});
+}
+
+static void test_a_known_word_scores_at_least_as_an_unknown_one(void **state)
+{
+    static const char *const texts[] = {"dog", "orange cat", "cats or dogs", "dog or okapi"};
+    (void)state;
+    for (int typed = -8; typed <= 8; typed++) {
+        const struct ica_match_evidence unknown = {
+            .has_sentence = true, .sentence_odds = typed, .may_be_nonsense = true};
+        for (size_t i = 0; i < ICA_ARRAY_LEN(texts); i++) {
+            assert_true(score_words(texts[i], typed, -20) >= score("okapi", unknown));
+        }
+    }
+}
+
+static void test_the_vocabulary_adds_matches_behind_those_of_the_typed_word(void **state)
+{
+    double disputed = score_words("dog", 2, -10);
+    double added = score_words("dog", -4, 5);
+    (void)state;
+    assert_true(disputed > added);
+    assert_true(added >= ica_match_cutoff(disputed));
+    assert_true(score_words("dog", -4, -4) < ica_match_cutoff(0));
+}
+
+static bool is_choice(const char *text)
+{
+    struct ica_parsed_query query;
+    parse(&query, text, ICA_LANGUAGE_EN);
+    return ica_query_is_choice(&query);
+}
+
+static void test_a_choice_has_only_alternatives(void **state)
+{
+    (void)state;
+    assert_true(is_choice("cats or dogs or okapis"));
+    assert_true(is_choice("cats or dogs without people"));
+    assert_false(is_choice("cats"));
+    assert_false(is_choice("cats and dogs"));
+    assert_false(is_choice("cats or dogs on the beach"));
+}
+
 static void test_broader_and_narrower_names(void **state)
 {
     bool below[N_ENTRIES] = {[ANIMAL] = true};
@@ -334,6 +382,9 @@ int main(void)
         cmocka_unit_test(test_typos),
         cmocka_unit_test(test_the_second_name_need_not_be_the_main_subject),
         cmocka_unit_test(test_a_wrong_correction_does_not_hide_what_the_sentence_matches),
+        cmocka_unit_test(test_a_known_word_scores_at_least_as_an_unknown_one),
+        cmocka_unit_test(test_the_vocabulary_adds_matches_behind_those_of_the_typed_word),
+        cmocka_unit_test(test_a_choice_has_only_alternatives),
         cmocka_unit_test(test_broader_and_narrower_names),
         cmocka_unit_test(test_any_bytes_give_ordered_terms_within_the_text),
     };

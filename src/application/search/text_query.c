@@ -28,7 +28,9 @@ struct ica_text_scoring {
     char *text;         /* owned; the terms point into it */
     struct ica_parsed_query parsed;
     struct ica_label_matcher labels;
-    struct ica_search_query sentence; /* the text encoder's embedding; all zero if not needed */
+    /* The text encoder's embedding of the wanted words, or of each alternative. */
+    struct ica_search_query sentences[ICA_MAX_QUERY_WORDS];
+    size_t n_sentences;
     struct ica_query_evidence evidence;
 };
 
@@ -179,20 +181,28 @@ static enum ica_status list_unknown_words(struct ica_text_query *query, struct i
 
 /* ---- Embedding the text ---------------------------------------------------------------------- */
 
-/* Text encoders do not understand "cats or dogs", but the vocabulary has each of the names. */
-static bool needs_encoder(const struct ica_text_query *query)
+static enum ica_status encode(const struct builder *builder, const char *text,
+                              struct ica_error *err)
 {
-    const struct ica_parsed_query *parsed = &query->scoring->parsed;
-    size_t n_required = 0;
-    bool are_names = __builtin_popcount(query->wanted_terms) > 1;
-    for (size_t i = 0; i < parsed->n_terms; i++) {
+    struct ica_text_scoring *scoring = builder->query->scoring;
+    return ica_search_query_words(&scoring->sentences[scoring->n_sentences++],
+                                  encoder_of(builder->engine, builder->query->refiner), text, err);
+}
+
+/* Text encoders do not understand "cats or dogs", so each of these is a sentence of its own. */
+static enum ica_status encode_alternatives(const struct builder *builder, struct ica_error *err)
+{
+    const struct ica_parsed_query *parsed = builder->query->parsed;
+    bool translates = needs_translation(builder->query);
+    enum ica_status status = ICA_OK;
+    for (size_t i = 0; i < parsed->n_terms && !status; i++) {
         const struct ica_query_term *term = &parsed->terms[i];
-        n_required += !term->is_excluded && !term->is_alternative;
-        are_names &= term->is_excluded ||
-                     (term->entry != ICA_NO_TERM && !term->is_modifier && !term->is_corrected);
+        const char *text = translates && term->entry != ICA_NO_TERM
+                               ? builder->vocabulary->entries[term->entry].english
+                               : term->written;
+        status = term->is_excluded ? ICA_OK : encode(builder, text, err);
     }
-    return query->refiner && query->wanted_terms &&
-           (!query->scoring->refiner_fits || !are_names || n_required > 1);
+    return status;
 }
 
 /* `*out` stays NULL if the query has no direction in this space. */
@@ -221,8 +231,8 @@ static enum ica_status find_refined_direction(struct ica_text_query *query, stru
     }
     if (scoring->refiner_fits) {
         (void)ica_query_evidence_direction(&scoring->evidence, ICA_SPACE_SIGLIP, query->refined);
-    } else if (scoring->sentence.vector) {
-        memcpy(query->refined, scoring->sentence.vector, scoring->refined_dim * sizeof(float));
+    } else if (scoring->n_sentences > 0) {
+        memcpy(query->refined, scoring->sentences[0].vector, scoring->refined_dim * sizeof(float));
     }
     return ICA_OK;
 }
@@ -247,14 +257,18 @@ static enum ica_status embed(const struct builder *builder, struct ica_error *er
         scoring->refiner_fits = ica_vocabulary_fits(builder->vocabulary, &query->refiner->model);
     }
     enum ica_status status = ICA_OK;
-    if (needs_encoder(query)) {
-        status = ica_search_query_words(&scoring->sentence, encoder_of(engine, query->refiner),
-                                        query->english, err);
+    if (query->refiner && query->wanted_terms) {
+        status = scoring->refiner_fits && ica_query_is_choice(&scoring->parsed)
+                     ? encode_alternatives(builder, err)
+                     : encode(builder, query->english, err);
+    }
+    const float *sentences[ICA_MAX_QUERY_WORDS + 1] = {0};
+    for (size_t i = 0; i < scoring->n_sentences && scoring->refiner_fits; i++) {
+        sentences[i] = scoring->sentences[i].vector;
     }
     if (!status) {
         status =
-            ica_query_evidence_init(&scoring->evidence, &source, &scoring->parsed,
-                                    scoring->refiner_fits ? scoring->sentence.vector : NULL, err);
+            ica_query_evidence_init(&scoring->evidence, &source, &scoring->parsed, sentences, err);
     }
     if (!status && source.projects) {
         status =
@@ -336,7 +350,9 @@ void ica_text_query_clear(struct ica_text_query *query)
 {
     if (query->scoring) {
         ica_query_evidence_clear(&query->scoring->evidence);
-        ica_search_query_clear(&query->scoring->sentence);
+        for (size_t i = 0; i < query->scoring->n_sentences; i++) {
+            ica_search_query_clear(&query->scoring->sentences[i]);
+        }
         ica_label_matcher_clear(&query->scoring->labels);
         free(query->scoring->text);
     }
@@ -380,7 +396,7 @@ double ica_text_query_score(const struct ica_text_query *query,
         ica_query_evidence_weigh(&scoring->evidence, ICA_SPACE_DEFAULT_MODEL, candidate->embedding,
                                  &found);
     }
-    if (candidate->refined && !scoring->refiner_fits && scoring->sentence.vector) {
+    if (candidate->refined && !scoring->refiner_fits && scoring->n_sentences > 0) {
         found.seen &= query->excluded_terms;
         found.has_sentence = true;
         found.sentence_odds =

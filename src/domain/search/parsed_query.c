@@ -387,6 +387,18 @@ uint32_t ica_query_terms(const struct ica_parsed_query *query, bool excluded)
     return terms;
 }
 
+bool ica_query_is_choice(const struct ica_parsed_query *query)
+{
+    size_t n_wanted = 0;
+    for (size_t i = 0; i < query->n_terms; i++) {
+        const struct ica_query_term *term = &query->terms[i];
+        if (!term->is_excluded && n_wanted++ > 0 && !term->is_alternative) {
+            return false;
+        }
+    }
+    return n_wanted > 1;
+}
+
 /* ---- Settings of a scene ---- */
 
 static bool is_setting(const struct ica_vocabulary *vocabulary, uint32_t entry)

@@ -56,6 +56,10 @@ void ica_query_parse(struct ica_parsed_query *out, const struct ica_term_index *
 /* A bit for each term that is excluded, or for each that is not. */
 uint32_t ica_query_terms(const struct ica_parsed_query *query, bool excluded);
 
+/* Whether the wanted terms are several, and any one of them is enough: "cats or dogs", but not
+ * "cats or dogs in the snow". */
+bool ica_query_is_choice(const struct ica_parsed_query *query);
+
 /* ---- Settings of a scene ----
  * Reads "dog beach" as "dog on the beach". As a name, "beach" would have to be the main subject. */
 

@@ -23,6 +23,13 @@
  * queries by 0.02 to 0.04 over the plain cosine, but does nothing for sentences. */
 #define TERM_SHARE (2.0 / 3)
 
+/* The vocabulary may misread a word: "nectarine" is a peach to it, and "pink lady" a woman. So it
+ * takes little from the log-odds of the typed words, and what it adds counts in full only up to a
+ * likely match. Images that the words themselves surely match stay ahead. */
+#define MAX_TERM_PENALTY 1.0
+#define LIKELY_ODDS      (-1.0)
+#define BEYOND_LIKELY    0.25
+
 /* Scores of a match by labels alone. The program's own names are no proof of what an image shows.
  */
 #define GIVEN_LABEL    0.6
@@ -55,6 +62,12 @@ static bool has(uint32_t mask, size_t term)
 static int count(uint32_t mask)
 {
     return __builtin_popcount(mask);
+}
+
+/* How many terms the text encoder is given at once. */
+static int sentence_length(const struct ica_parsed_query *query)
+{
+    return ica_query_is_choice(query) ? 1 : count(ica_query_terms(query, false));
 }
 
 /* The wanted terms that are likely meant as words: quoted ones, and those outside the vocabulary.
@@ -128,8 +141,11 @@ static double image_odds(const struct ica_parsed_query *query,
     if (!seen) {
         return evidence->sentence_odds - UNKNOWN_PENALTY * evidence->may_be_nonsense;
     }
-    double share = TERM_SHARE / count(wanted);
-    return share * terms_odds(query, evidence, seen) + (1 - share) * evidence->sentence_odds;
+    double share = TERM_SHARE / sentence_length(query);
+    double helped =
+        share * terms_odds(query, evidence, seen) + (1 - share) * evidence->sentence_odds;
+    return fmax(evidence->sentence_odds - MAX_TERM_PENALTY,
+                fmin(helped, LIKELY_ODDS + BEYOND_LIKELY * (helped - LIKELY_ODDS)));
 }
 
 static bool has_number(const struct ica_parsed_query *query, uint32_t mask)
@@ -266,12 +282,11 @@ static struct ica_term_evidence *new_term_evidence(struct ica_query_evidence *ev
 
 enum ica_status ica_query_evidence_init(struct ica_query_evidence *out,
                                         const struct ica_evidence_source *source,
-                                        const struct ica_parsed_query *query, const float *sentence,
-                                        struct ica_error *err)
+                                        const struct ica_parsed_query *query,
+                                        const float *const sentences[], struct ica_error *err)
 {
     *out = (struct ica_query_evidence){.source = *source, .query = query};
-    bool needs_terms =
-        !sentence || __builtin_popcount(ica_query_terms(query, false)) <= MAX_SHORT_QUERY;
+    bool needs_terms = !sentences[0] || sentence_length(query) <= MAX_SHORT_QUERY;
     ica_evidence_source_init(&out->source);
     for (size_t i = 0, n = 0; i < query->n_terms && n < ICA_MAX_SEEN_TERMS; i++) {
         if (query->terms[i].entry != ICA_NO_TERM && (needs_terms || query->terms[i].is_excluded)) {
@@ -282,7 +297,9 @@ enum ica_status ica_query_evidence_init(struct ica_query_evidence *out,
             n++;
         }
     }
-    out->sentence = sentence ? new_term_evidence(out, ICA_NO_TERM, sentence) : NULL;
+    for (size_t i = 0; sentences[i]; i++) {
+        out->sentences[out->n_sentences++] = new_term_evidence(out, ICA_NO_TERM, sentences[i]);
+    }
     return out->source.memory.failed ? ica_error_nomem(err, "a search") : ICA_OK;
 }
 
@@ -304,16 +321,16 @@ void ica_query_evidence_weigh(const struct ica_query_evidence *evidence,
                 fmax(out->odds[i], ica_term_evidence_odds(evidence->settings[i], &image));
         }
     }
-    if (evidence->sentence) {
+    for (size_t i = 0; i < evidence->n_sentences; i++) {
+        double odds = ica_term_evidence_odds(evidence->sentences[i], &image);
+        out->sentence_odds = i > 0 ? fmax(out->sentence_odds, odds) : odds;
         out->has_sentence = true;
-        out->sentence_odds = ica_term_evidence_odds(evidence->sentence, &image);
     }
 }
 
 bool ica_query_evidence_direction(const struct ica_query_evidence *evidence,
                                   enum ica_embedding_space space, float *out)
 {
-    double sentence_weight = 0;
     for (size_t i = 0; i < evidence->query->n_terms; i++) {
         bool is_excluded = evidence->query->terms[i].is_excluded;
         if (evidence->settings[i]) {
@@ -323,10 +340,10 @@ bool ica_query_evidence_direction(const struct ica_query_evidence *evidence,
             ica_term_evidence_add_direction(evidence->terms[i], space,
                                             is_excluded ? EXCLUDED_WEIGHT : 1, out);
         }
-        sentence_weight += !is_excluded;
     }
-    if (evidence->sentence) {
-        ica_term_evidence_add_direction(evidence->sentence, space, sentence_weight, out);
+    for (size_t i = 0; i < evidence->n_sentences; i++) {
+        ica_term_evidence_add_direction(evidence->sentences[i], space,
+                                        sentence_length(evidence->query), out);
     }
     return ica_unit_length(out, ica_evidence_dim(&evidence->source, space), out);
 }

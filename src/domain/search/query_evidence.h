@@ -47,15 +47,17 @@ struct ica_query_evidence {
     struct ica_term_evidence *terms[ICA_MAX_QUERY_WORDS]; /* NULL for a term that is not compared */
     /* for terms that can also be read as a setting */
     struct ica_term_evidence *settings[ICA_MAX_QUERY_WORDS];
-    struct ica_term_evidence *sentence; /* may be NULL */
+    struct ica_term_evidence *sentences[ICA_MAX_QUERY_WORDS]; /* the best one counts */
+    size_t n_sentences;
 };
 
-/* `source` is copied and initialised. `query` and `sentence`, SigLIP's unit embedding of the text
- * or NULL, are borrowed until the caller clears `out`, which it must do even after a failure. Fails
- * with ICA_ENOMEM. */
+/* `source` is copied and initialised. `sentences` ends with NULL, and has SigLIP's unit embedding
+ * of the text, or of each of its alternatives, or none. These and `query` are borrowed until the
+ * caller clears `out`, which it must do even after a failure. Fails with ICA_ENOMEM. */
 enum ica_status ica_query_evidence_init(struct ica_query_evidence *out,
                                         const struct ica_evidence_source *source,
-                                        const struct ica_parsed_query *query, const float *sentence,
+                                        const struct ica_parsed_query *query,
+                                        const float *const sentences[],
                                         struct ica_error *err) ICA_MUST_CHECK;
 
 /* Fill in all of `out` but its labels. An embedding of length 0 gives no evidence. */
