@@ -144,8 +144,10 @@ static double image_odds(const struct ica_parsed_query *query,
     double share = TERM_SHARE / sentence_length(query);
     double helped =
         share * terms_odds(query, evidence, seen) + (1 - share) * evidence->sentence_odds;
-    return fmax(evidence->sentence_odds - MAX_TERM_PENALTY,
-                fmin(helped, LIKELY_ODDS + BEYOND_LIKELY * (helped - LIKELY_ODDS)));
+    helped = fmin(helped, LIKELY_ODDS + BEYOND_LIKELY * (helped - LIKELY_ODDS));
+    /* The projection blurs the typed words too much for them to pick candidates on their own. */
+    return evidence->is_projected ? helped
+                                  : fmax(helped, evidence->sentence_odds - MAX_TERM_PENALTY);
 }
 
 static bool has_number(const struct ica_parsed_query *query, uint32_t mask)
@@ -311,6 +313,7 @@ void ica_query_evidence_weigh(const struct ica_query_evidence *evidence,
     if (!(image.length > 0)) {
         return;
     }
+    out->is_projected = space == ICA_SPACE_DEFAULT_MODEL;
     for (size_t i = 0; i < evidence->query->n_terms; i++) {
         if (evidence->terms[i]) {
             out->seen |= UINT32_C(1) << i;

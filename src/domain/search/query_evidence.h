@@ -15,6 +15,7 @@ struct ica_match_evidence {
     double odds[ICA_MAX_QUERY_WORDS]; /* their log-odds */
     bool has_sentence;                /* the image was compared with the whole query's embedding */
     double sentence_odds;
+    bool is_projected;    /* the odds are estimated from the default model's embedding */
     bool may_be_nonsense; /* the encoder knows only English, and the vocabulary none of the words */
     uint32_t given_labels;    /* terms in labels that people gave */
     uint32_t inferred_labels; /* terms in labels that the program gave */
