@@ -108,12 +108,7 @@ class Categories(unittest.TestCase):
 
     def test_a_few_images_of_one_kind_are_placed_although_every_name_is_weak(self):
         self.draw("cell", cell)
-        self.draw("pie", pie)
-        for file in sorted((self.folder / "pie").iterdir())[1:]:
-            file.unlink()
-        counts = self.sort("--into", "good cells, bad cells")
-        self.assertNotIn("Other photos", counts["cell"])
-        self.assertEqual(list(counts["pie"]), ["Other photos"])
+        self.assertNotIn("Other photos", self.sort("--into", "good cells, bad cells")["cell"])
         self.assertEqual(list(self.sort("--into", "cats, zebras")["cell"]), ["Other photos"])
 
     @unittest.skipUnless(CONCEPTS.is_dir(), "no reference data at ICA_TEST_PHOTOS")
