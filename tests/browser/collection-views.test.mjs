@@ -186,7 +186,7 @@ pageTest("images are found by words, filters and likeness, and make a group", at
 
     await page.evaluate(() => scrollTo(0, 0)); // On a phone, the colours are below the first screen.
     await dropFiles(page, view.locator(".find-status"), [kept.file("none.jpg", "no image")]);
-    await view.getByText(t("error.title.refused")).waitFor();
+    await page.locator(".failures .notice", { hasText: t("error.reason.noPhoto") }).getByLabel(t("choose.dismiss")).click();
     await view.locator(".likeness").waitFor({ state: "hidden" });
     await dropFiles(page, view.locator(".find-status"), [samples()[0]]);
     await found.getByText(plural("find.alike", count)).waitFor();

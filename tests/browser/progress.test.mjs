@@ -108,9 +108,9 @@ pageTest("a collection offers quicker groups, and shows why its job failed", () 
   const { groupings } = await (await page.request.get(`${server.url}v1/collections/${id}`)).json();
   assert.equal(groupings[0].settings.effort, "normal");
 
-  Object.assign(job, { state: "failed", message: "It needs 3000 MB." });
+  Object.assign(job, { state: "failed", message: "Grouping 5000 images needs about 300 MB of memory, and the limit is 200 MB." });
   await page.reload();
-  await page.locator(".notice", { hasText: job.message }).getByRole("button", { name: t("app.retry") }).waitFor();
+  await page.locator(".notice", { hasText: t("error.reason.needsMemory", { needed: 300, limit: 200 }) }).getByRole("button", { name: t("app.retry") }).waitFor();
   await page.unrouteAll({ behavior: "wait" });
 });
 

@@ -12,10 +12,10 @@ import { keep as remember, kept as remembered, LAST_COLLECTION } from "./insight
 import { button, element } from "./ui/element.js";
 import { keepNote } from "./ui/keep-note.js";
 import { say } from "./ui/live.js";
+import { reportFailure } from "./ui/notice-list.js";
 import { keptPlace } from "./ui/route.js";
 import { openSettings, setting, settingsSection } from "./ui/settings.js";
 import "./ui/image-chooser.js";
-import "./ui/notice-list.js";
 import "./ui/work-progress.js";
 
 const TITLE = document.title;
@@ -196,8 +196,8 @@ async function uploadFolder({ target }) {
     const { createNamed } = await import("./ui/collection/collection-dialogs.js");
     await openCollection(await createNamed(/^[^/]+\//.exec(files[0].path)?.[0] ?? t("cluster.photos"), false));
     await kept.add(Promise.resolve({ files }));
-  } catch ({ message }) {
-    notices.show("upload", () => ({ tone: "bad", dismissable: true, text: t("kept.keepFailed", { why: message }) }));
+  } catch (error) {
+    reportFailure(error, { what: t("kept.keepFailed") });
   }
 }
 
@@ -413,13 +413,6 @@ async function giveUp(error) {
       say(t("work.cancelled"));
     }
     return;
-  }
-  if (error.name === "AnswerError") {
-    progress.fail(new ApiError("answer", error.message));
-    return;
-  }
-  if (!(error instanceof ApiError)) {
-    console.error(error);
   }
   progress.fail(error);
   if (error.code === "key") {

@@ -6,7 +6,7 @@ const QUIET_MS = 20_000; // the server gives a sign of life every ten seconds
 
 /**
  * An answer that is not a result.
- * @property {string} message a sentence for a person, in English as the server says it; may be ""
+ * @property {string} message in English as the server says it; may be "". Users get `failureText` of failure.js instead
  * @property {string} code "connection", "answer" (it cannot be read), "busy", "too-large",
  *   "key" (it asks for one), "missing" (there is no such thing), "changed" (since it was read),
  *   "refused" (what was sent will not do) or "server"
@@ -22,6 +22,9 @@ export class ApiError extends Error {
     Object.assign(this, { field, limit, retrySeconds });
   }
 }
+
+/** The error of a job or a download that has failed. @param {{message: string|null}} job */
+export const jobError = ({ message }) => new ApiError("server", message ?? "");
 
 function codeOf(status) {
   if (status === 429 || status === 503) {

@@ -1,6 +1,6 @@
 // The API of installed and downloadable models.
 
-import { ApiError } from "./client.js";
+import { jobError } from "./client.js";
 import { ask } from "./collections.js";
 
 /**
@@ -44,7 +44,7 @@ export async function waitForModel(first, { onProgress = () => {}, signal, onlyI
   let seen = Date.now();
   while (change) {
     if (change.state === "failed") {
-      throw new ApiError("refused", change.message ?? "");
+      throw jobError(change);
     }
     onProgress(change);
     await new Promise((resolve) => {
@@ -60,7 +60,7 @@ export async function waitForModel(first, { onProgress = () => {}, signal, onlyI
       change = next;
       seen = Date.now();
     } catch (error) {
-      const { code } = /** @type {ApiError} */ (error);
+      const { code } = /** @type {import("./client.js").ApiError} */ (error);
       if (signal?.aborted || !["connection", "busy"].includes(code) || Date.now() - seen > LOAD_TIMEOUT_MS) {
         throw error;
       }

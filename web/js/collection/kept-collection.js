@@ -2,7 +2,7 @@
 // server as a decision.
 
 import * as api from "../api/collections.js";
-import { ApiError } from "../api/client.js";
+import { ApiError, jobError } from "../api/client.js";
 import { nameOfPlace } from "../insight/places.js";
 import { criterionOf, isByCategory, isOwn, withCriterion } from "./criterion.js";
 import { KeptContents } from "./kept-contents.js";
@@ -145,11 +145,11 @@ export class KeptCollection extends KeptContents {
   }
 
   /**
-   * Correct when or where images were taken. Rejects if the server refuses the text.
+   * Correct when or where images were taken. Rejects if it fails.
    * @param {string[]} ids @param {"date"|"place"} kind @param {string} text
    */
   correct(ids, kind, text) {
-    return this.#decideAnyway(kind, () => ({ kind, text, images: ids.map(Number) }));
+    return this.#decideTyped({ kind, text, images: ids.map(Number) });
   }
 
   /** @param {string} id */
@@ -183,7 +183,7 @@ export class KeptCollection extends KeptContents {
   /** @param {number|string} album an id, or a new album's name @param {string[]} ids */
   addToAlbum(album, ids) {
     if (typeof album === "string") {
-      return this.#editAlbum("album-add", { text: album, images: ids.map(Number) });
+      return this.#decideTyped({ kind: "album-add", text: album, images: ids.map(Number) });
     }
     return this.#decideAnyway("album-add", async () => { // The message counts only those that are new to it.
       const members = new Set((await api.album(this.id, album)).images);
@@ -203,7 +203,7 @@ export class KeptCollection extends KeptContents {
 
   /** @param {number} album @param {string} text */
   renameAlbum(album, text) {
-    return this.#editAlbum("album-name", { album, text });
+    return this.#decideTyped({ kind: "album-name", album, text });
   }
 
   /** @param {number} album */
@@ -222,6 +222,11 @@ export class KeptCollection extends KeptContents {
    */
   #decideAnyway(kind, make) {
     return this.#change(kind, async () => api.decide(this.id, api.ANY_REVISION, await make()));
+  }
+
+  /** The same for a decision with typed text. It rejects if it fails, so that its dialog can keep the text. @param {api.Decision} decision */
+  #decideTyped(decision) {
+    return this.#change(decision.kind, () => api.decide(this.id, api.ANY_REVISION, decision), { rejects: true });
   }
 
   toggleHidden() {
@@ -315,8 +320,9 @@ export class KeptCollection extends KeptContents {
    * @param {string} kind
    * @param {(revision: api.Revision) => Promise<any>} act may return a callback to run after the
    *   reload
+   * @param {{rejects?: boolean}} [how] rejects: the caller tells of a failure, in place of the event "trouble"
    */
-  #change(kind, act) {
+  #change(kind, act, { rejects = false } = {}) {
     return this.#enqueue(async () => {
       try {
         const { hidden } = this.state;
@@ -329,7 +335,7 @@ export class KeptCollection extends KeptContents {
           this.check().catch(() => {}); // a job may bring better names, or sort categories again
         }
       } catch (error) {
-        if (error instanceof ApiError && error.code === "refused" && CORRECTIONS.includes(kind)) {
+        if (rejects) {
           throw error;
         }
         if (error instanceof ApiError && error.code === "changed") {
@@ -568,7 +574,7 @@ export class KeptCollection extends KeptContents {
     } });
     await this.#enqueue(() => this.#showWork(kind));
     if (job.state === "failed") {
-      this.#reportError(new ApiError("server", job.message ?? ""));
+      this.#reportError(jobError(job));
     }
   }
 

@@ -1,5 +1,6 @@
 // <ic-cluster-wall>: the groups as cards or rows, and below them the places of what is in no group.
 
+import { fileReason } from "../failure.js";
 import { plural, t } from "../i18n.js";
 import { cardHeight, cardVersion, clusterCard, renameOnCard, rowSize, updateCard } from "./cluster-card.js";
 import { dragFrom, dropOn } from "./drag.js";
@@ -62,7 +63,7 @@ function errorList(errors, images) {
   return errors.map(({ file, reason }) => {
     const image = images.get(file);
     return element("li", {}, picture(image), element("span", {},
-      element("b", {}, image?.path ?? file), reason));
+      element("b", {}, image?.path ?? file), fileReason(reason)));
   });
 }
 

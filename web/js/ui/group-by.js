@@ -6,6 +6,7 @@ import { button, element } from "./element.js";
 import { icon } from "./icons.js";
 import { menuOf, radioItem } from "./menu.js";
 import { askMyGroups } from "./my-groups.js";
+import { problemLine } from "./sheet.js";
 
 /**
  * @typedef {import("../collection/criterion.js").Settings} Settings
@@ -42,7 +43,7 @@ export function groupingsOf(collection, then = () => {}) {
 export class GroupBy {
   #groupings;
   #isPeople;
-  #problem = element("p", { className: "problem", role: "alert", hidden: true });
+  #problem = problemLine();
 
   /** @param {Groupings} groupings @param {{isMenu?: boolean, isPeople?: boolean}} [how] isPeople: the people are shown */
   constructor(groupings, { isMenu = false, isPeople = false } = {}) {
@@ -55,7 +56,7 @@ export class GroupBy {
       element("b", {}, current ?? t("groupBy.more")), icon("right", 14)], null,
     { hidden: !isMenu && this.#more.length === 0 && !groupings.canAdd, ...(current && { "aria-current": true }) }));
     this.node = element("div", { className: "group-by", role: "group", "aria-label": t("groupBy.title") },
-      element("div", { className: isMenu ? "" : "switch" }, ...buttons, opener), this.#problem,
+      element("div", { className: isMenu ? "" : "switch" }, ...buttons, opener), this.#problem.node,
       menuOf(opener, { id: "group-by-menu", label: t("groupBy.title"), items: () => entries().map(({ text, isOn, act }) => radioItem(text, isOn, act)) }));
   }
 
@@ -95,7 +96,6 @@ export class GroupBy {
 
   /** @param {Settings} wanted */
   async #choose(wanted) {
-    this.#problem.hidden = true;
-    await this.#groupings.choose(wanted).catch(({ message }) => Object.assign(this.#problem, { textContent: message, hidden: false }));
+    await this.#problem.attempt(() => this.#groupings.choose(wanted));
   }
 }

@@ -9,6 +9,7 @@ import { button, element } from "./element.js";
 import { icon } from "./icons.js";
 import { LimitNotices } from "./limit-notices.js";
 import { say } from "./live.js";
+import { reportFailure } from "./notice-list.js";
 import { picture } from "./picture.js";
 import "./virtual-grid.js";
 
@@ -117,9 +118,8 @@ export class ImageChooser extends HTMLElement {
       if (twice.length < images.length) {
         say(t("choose.chosen", this.#summary()), { also: true });
       }
-    } catch ({ message }) {
-      this.#notices.show("drop", () => ({ tone: "bad", dismissable: true,
-        text: t("choose.dropFailed", { reason: message }) }));
+    } catch (error) {
+      reportFailure(error, { what: t("choose.dropFailed") });
     }
     clearTimeout(slow);
     this.#setBusy(false);
@@ -149,7 +149,6 @@ export class ImageChooser extends HTMLElement {
   }
 
   #tellLeftOut(others, twice) {
-    this.#notices.remove("drop");
     this.#notices.remove("left-out");
     this.#notices.remove("twice");
     if (others.length > 0) {

@@ -3,7 +3,7 @@
 import { cancelDownload, models, waitForModel, useModel } from "../api/models.js";
 import { formatSize, t } from "../i18n.js";
 import { button, element } from "./element.js";
-import { openSheet } from "./sheet.js";
+import { openSheet, problemLine } from "./sheet.js";
 import { WorkBar } from "./collection/work-bar.js";
 
 /** @typedef {import("../api/models.js").Offer} Offer @typedef {import("../api/models.js").Change} Change */
@@ -30,11 +30,11 @@ function itemOf({ title, name, use, licence, bytes, installed, recommended, unte
  */
 export function chooseModel({ onlyWords = false } = {}) {
   const body = element("div", { className: "offers" });
-  const problem = element("p", { className: "problem", role: "alert", hidden: true });
+  const problem = problemLine();
   const work = new WorkBar();
   const life = new AbortController();
   const dialog = openSheet(t("models.title"), [element("p", { className: "hint" }, t("models.why")),
-    problem, work.node, body]);
+    problem.node, work.node, body]);
   let isTaken = false;
 
   /** @param {Change} change @param {string} title */
@@ -55,15 +55,8 @@ export function chooseModel({ onlyWords = false } = {}) {
 
   /** @param {() => Promise<void>} act */
   const attempt = async (act) => {
-    problem.hidden = true;
-    try {
-      await act();
-    } catch (error) {
-      if (!life.signal.aborted) {
-        problem.textContent = /** @type {Error} */ (error).message || t("error.title.connection");
-        problem.hidden = false;
-        await list().catch(() => {}); // The error is already shown.
-      }
+    if (!await problem.attempt(act) && !life.signal.aborted) {
+      await list().catch(() => {}); // The error is already shown.
     }
   };
 

@@ -4,6 +4,7 @@ import { criterionName, isOwn } from "../collection/criterion.js";
 import { isOtherTheme } from "../collection/themes.js";
 import { t } from "../i18n.js";
 import { button, element } from "./element.js";
+import { reportFailure } from "./notice-list.js";
 import { openSheet, problemLine } from "./sheet.js";
 
 /**
@@ -15,8 +16,8 @@ import { openSheet, problemLine } from "./sheet.js";
  * @property {(how: Start) => Promise<void>} start rejects if the server refuses the names
  */
 
-/** @param {Starts} starts @param {{from?: Start["from"], names?: string, problem?: string}} [first] what the dialog opens with */
-export function askMyGroups(starts, { from = starts.found ? "found" : "names", names = "", problem: refusal = "" } = {}) {
+/** @param {Starts} starts @param {{from?: Start["from"], names?: string, refusal?: unknown}} [first] what the dialog opens with */
+export function askMyGroups(starts, { from = starts.found ? "found" : "names", names = "", refusal } = {}) {
   const field = /** @type {HTMLTextAreaElement} */ (element("textarea", { className: "input", rows: 2, value: names, enterKeyHint: "go",
     autocapitalize: "off", placeholder: t("mine.example"), "aria-label": t("mine.names"), "aria-describedby": "mine-names",
     "aria-invalid": Boolean(refusal), oninput: () => pick("names"), onkeydown }));
@@ -52,11 +53,11 @@ export function askMyGroups(starts, { from = starts.found ? "found" : "names", n
     const how = { from: form.from.value, names: field.value.trim() };
     event.preventDefault();
     dialog.close();
-    starts.start(how).catch(({ message }) => askMyGroups(starts, { ...how, problem: message }));
+    starts.start(how).catch((error) => askMyGroups(starts, { ...how, refusal: error }));
   }
 
   pick(from);
-  Object.assign(problem.node, { textContent: refusal, hidden: !refusal });
+  problem.show(refusal);
   /** @type {HTMLElement} */ (from === "names" ? field : form.querySelector(":checked")).focus();
   starts.hasFolders?.().then((has) => { folders.hidden &&= !has; });
 }
@@ -76,7 +77,7 @@ export class MyGroupsLine {
     this.#collection = collection;
     this.#isOffer = !mine && Boolean(starts.found) && !collection.byEvent && !collection.byCategory;
     if (this.#isOffer) {
-      this.node.append(t("mine.offer"), button("button small", t("mine.take"), () => starts.start({ from: "found" })));
+      this.node.append(t("mine.offer"), button("button small", t("mine.take"), () => starts.start({ from: "found" }).catch(reportFailure)));
     } else if (isOwn(shown)) {
       this.node.append(t(collection.canReview ? "mine.follow" : "mine.byNames"),
         collection.canReview ? element("a", { className: "button small primary", href: `#${collection.address}/review` }, t("mine.review")) : "",

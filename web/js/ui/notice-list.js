@@ -1,5 +1,7 @@
 // <ic-notices>: messages in words that stay until they are dealt with, each with what can be done.
+// Also `reportFailure`, the one way to tell that an action has failed.
 
+import { failureText, isCancellation, logFailure } from "../failure.js";
 import { plural, t } from "../i18n.js";
 import { button, element } from "./element.js";
 import { icon } from "./icons.js";
@@ -11,7 +13,6 @@ const LISTED = 100; // names shown of a long list
  * @typedef {object} Notice
  * @property {"info"|"warn"|"bad"} tone
  * @property {string} text
- * @property {string} [detail] words of the server, which are English
  * @property {() => string[]} [list] names and reasons, asked for when it is unfolded
  * @property {{label: string, run: () => void}[]} [actions] a notice goes when one is taken
  * @property {boolean} [dismissable]
@@ -21,7 +22,8 @@ export class NoticeList extends HTMLElement {
   #makers = new Map(); // key -> () => Notice
   #nodes = new Map(); // key -> element
 
-  connectedCallback() {
+  constructor() {
+    super();
     document.addEventListener("languagechange", () => {
       for (const [key, make] of this.#makers) {
         this.#draw(key, make());
@@ -64,11 +66,10 @@ export class NoticeList extends HTMLElement {
     this.#nodes.get(key)?.querySelector("button")?.focus();
   }
 
-  #draw(key, { tone, text, detail, list, actions = [], dismissable = false }) {
+  #draw(key, { tone, text, list, actions = [], dismissable = false }) {
     const close = () => this.#close(key);
     const words = element("div", { className: "words" },
       element("p", { className: "text" }, text),
-      detail && element("p", { className: "hint", lang: "en" }, detail),
       list && this.#unfolding(key, list));
     const node = element("div", { className: `notice ${tone}`, role: "group" },
       icon(tone === "info" ? "info" : "alert"), words,
@@ -119,3 +120,36 @@ export class NoticeList extends HTMLElement {
 }
 
 customElements.define("ic-notices", NoticeList);
+
+const failures = /** @type {NoticeList} */ (element("ic-notices", { className: "failures" }));
+new MutationObserver(() => document.documentElement.classList.toggle("has-failure", hasFailure())).observe(failures, { childList: true });
+
+/** A modal dialog covers the page and makes it inert, so the failures go to the topmost one while it is open. */
+function placeFailures() {
+  const dialog = [...document.querySelectorAll("dialog:modal")].at(-1);
+  dialog?.addEventListener("close", placeFailures, { once: true });
+  (dialog ?? document.body).append(failures);
+}
+
+export function hasFailure() {
+  return failures.childElementCount > 0;
+}
+
+/**
+ * Tell that an action has failed, and why. The message stays until the user dismisses it, and meanwhile the style sheet
+ * hides every element of the class "success". A dialog with input uses `problemLine` instead, and stays open.
+ * @param {unknown} error a cancellation is no failure, and shows nothing
+ * @param {{what?: string, retry?: () => unknown, actions?: Notice["actions"]}} [how] what: a sentence that says what failed
+ */
+export function reportFailure(error, { what, retry, actions = retry && [{ label: t("app.retry"), run: retry }] } = {}) {
+  if (!isCancellation(error)) {
+    logFailure(error);
+    showFailure(() => ({ text: failureText(error, what), actions }));
+  }
+}
+
+/** The same for a failure that is no error, in the page's own words. @param {() => Omit<Notice, "tone">} make */
+export function showFailure(make) {
+  placeFailures();
+  failures.show(make().text, () => ({ ...make(), tone: "bad", dismissable: true }));
+}

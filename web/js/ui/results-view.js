@@ -118,9 +118,8 @@ export class Results extends HTMLElement {
     const actions = this.#actions;
     const { collection } = actions;
     const groupings = this.#how.groupings();
-    const unused = (collection.answer.warnings ?? []).map(({ option, message }) =>
-      element("p", { className: "hint", title: message },
-        t("wall.unused", { option: t(`choose.option.${option}.label`) })));
+    const unused = (collection.answer.warnings ?? []).map(({ option }) =>
+      element("p", { className: "hint" }, t("wall.unused", { option: t(`choose.option.${option}.label`) })));
     this.#wall = new ClusterWall(actions);
     this.#group = new ClusterView(actions);
     this.#group.hidden = true;

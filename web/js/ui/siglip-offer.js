@@ -5,6 +5,7 @@ import { formatSize, t } from "../i18n.js";
 import { WorkBar } from "./collection/work-bar.js";
 import { button, element } from "./element.js";
 import { say } from "./live.js";
+import { problemLine } from "./sheet.js";
 
 const SIGLIP = "siglip-base-patch16-224";
 
@@ -34,10 +35,10 @@ function follow(first) {
 export function siglipOffer() {
   const node = element("div", { className: "siglip-offer", hidden: true });
   const work = new WorkBar();
-  const problem = element("p", { className: "problem", role: "alert", hidden: true });
+  const problem = problemLine(t("better.failed"));
   const install = button("button small", "", () => attempt(() => installModel(SIGLIP)), { title: t("better.why") });
   const stop = button("button quiet small", t("models.stop"), () => cancelDownload(SIGLIP), { hidden: true });
-  node.append(install, work.node, stop, problem);
+  node.append(install, work.node, stop, problem.node);
 
   /** @param {boolean} isRunning */
   const showRunning = (isRunning) => {
@@ -52,16 +53,12 @@ export function siglipOffer() {
 
   /** @param {() => Promise<Change>} begin */
   async function attempt(begin) {
-    problem.hidden = true;
     showRunning(true);
     showProgress = ({ state, done, total }) => work.show(state === "ready" || done === total ? t("better.prepares")
       : t("models.comes", { title: "SigLIP", done: formatSize(done), total: formatSize(total) }), done, total);
-    try {
+    await problem.attempt(async () => {
       node.hidden = await follow(await begin());
-    } catch (error) {
-      problem.replaceChildren(t("better.failed"), " ", element("span", { lang: "en" }, /** @type {Error} */ (error).message));
-      problem.hidden = false;
-    }
+    });
     showRunning(false);
   }
 

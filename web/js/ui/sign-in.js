@@ -2,6 +2,7 @@
 
 import { ApiError } from "../api/client.js";
 import { signIn } from "../api/session.js";
+import { failureText } from "../failure.js";
 import { t } from "../i18n.js";
 import { button, element } from "./element.js";
 import { openSheet } from "./sheet.js";
@@ -26,7 +27,7 @@ export function askForKey() {
       dialog.close();
     } catch (error) {
       problem.textContent = error instanceof ApiError && error.code === "key"
-        ? t("account.wrong") : /** @type {Error} */ (error).message;
+        ? t("account.wrong") : failureText(error);
       problem.hidden = false;
       key.select();
     }

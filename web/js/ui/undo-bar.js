@@ -62,7 +62,7 @@ export class UndoBar extends HTMLElement {
   constructor(actions) {
     super();
     this.#actions = actions;
-    this.className = "dock-bar";
+    this.className = "dock-bar success";
     this.hidden = true;
     actions.collection.addEventListener("change", ({ detail: { kind } }) => this.tell(kind),
       { signal: actions.signal });

@@ -1,5 +1,6 @@
 // <ic-progress>: how far the work is, with rate and time left; and, if it failed, what can be done.
 
+import { explain, logFailure } from "../failure.js";
 import { formatDuration, formatNumber, formatSize, plural, t } from "../i18n.js";
 import { button, element } from "./element.js";
 import { icon } from "./icons.js";
@@ -31,14 +32,13 @@ export class WorkProgress extends HTMLElement {
   #steps = element("ol", { className: "steps" });
   #warning = element("p", { className: "notice warn", hidden: true });
   #text = element("p", { className: "failure" });
-  #detail = element("p", { className: "hint", lang: "en" });
   #cancel = button("button", "", () => this.dispatchEvent(new Event("cancel")));
   #quicker = button("button", "", () => this.dispatchEvent(new CustomEvent("quicker", { detail: this.#quicker.value })));
   #buttons = element("div", { className: "buttons" });
 
   connectedCallback() {
     this.classList.add("working");
-    this.append(this.#deck, this.#title, this.#text, this.#detail, this.#bar, this.#numbers,
+    this.append(this.#deck, this.#title, this.#text, this.#bar, this.#numbers,
       this.#steps, this.#warning, this.#buttons);
     document.addEventListener("languagechange", () => !this.hidden && this.#write());
   }
@@ -90,8 +90,9 @@ export class WorkProgress extends HTMLElement {
     return (performance.now() - this.#started) / 1000;
   }
 
-  /** Show a failure: code of an ApiError, or "page". */
+  /** Show why the work has failed. */
   fail(error) {
+    logFailure(error);
     this.stop();
     this.#failure = error;
     this.#write();
@@ -105,7 +106,7 @@ export class WorkProgress extends HTMLElement {
     for (const node of [this.#deck, this.#bar, this.#numbers, this.#steps]) {
       node.hidden = failed;
     }
-    this.#text.hidden = this.#detail.hidden = !failed;
+    this.#text.hidden = !failed;
     if (failed) {
       this.#writeFailure();
       return;
@@ -131,12 +132,9 @@ export class WorkProgress extends HTMLElement {
   }
 
   #writeFailure() {
-    const { code = "page", message, retrySeconds } = this.#failure;
-    const busyFor = code === "busy" && retrySeconds;
-    this.#title.textContent = t(`error.title.${code}`);
-    this.#text.textContent = busyFor
-      ? t("error.text.busyFor", { time: formatDuration(retrySeconds) }) : t(`error.text.${code}`);
-    this.#detail.textContent = message ?? "";
+    const { title, text, isSpecific } = explain(this.#failure);
+    this.#title.textContent = isSpecific ? t("work.failed") : title;
+    this.#text.textContent = text;
     this.#warning.hidden = true;
     this.#buttons.replaceChildren(
       button("button primary", t("work.again"), () => this.dispatchEvent(new Event("again"))),

@@ -2,14 +2,22 @@
 
 import { plural, t } from "../../i18n.js";
 import { askAlbum } from "../move-dialog.js";
-import { askName } from "../sheet.js";
+import { askName, useName } from "../sheet.js";
 
 /**
  * @typedef {import("../../collection/kept-collection.js").KeptCollection} KeptCollection
  * @typedef {import("../actions.js").Actions} Actions
  */
 
-export const askAlbumName = () => askName({ title: t("albums.new"), submit: t("edit.makeIt") });
+/**
+ * Make an album. Without a name, or if that fails, ask for one.
+ * @param {KeptCollection} collection @param {string[]} ids @param {string} [name]
+ * @returns {Promise<string|null>} its name; null if the user cancelled
+ */
+export function makeAlbum(collection, ids, name = "") {
+  const question = { title: t("albums.new"), submit: t("edit.makeIt"), use: (/** @type {string} */ text) => collection.addToAlbum(text, ids) };
+  return name ? useName(name, question) : askName(question);
+}
 
 /**
  * Only collections have albums, so a one-off result is saved first, which gives its photos other ids.
@@ -33,9 +41,11 @@ export async function addToAlbum(actions, wanted, title = "") {
   const { collection, ids } = "albums" in actions.collection ? { collection: actions.collection, ids: wanted }
     : await saved(actions, wanted);
   const choice = collection && await askAlbum(collection, plural("albums.addTitle", ids.length), title);
-  const album = choice === "" ? await askAlbumName() : choice;
-  if (album) {
-    collection?.addToAlbum(album, ids);
+  if (collection && typeof choice === "string") {
+    return await makeAlbum(collection, ids, choice) !== null;
   }
-  return Boolean(album);
+  if (choice) {
+    collection?.addToAlbum(choice, ids);
+  }
+  return Boolean(choice);
 }

@@ -12,6 +12,7 @@ import { showPicture } from "../picture-dialog.js";
 import { picture } from "../picture.js";
 import { renameInPlace } from "../rename-field.js";
 import { keptPlace } from "../route.js";
+import { useName } from "../sheet.js";
 import { undoText } from "../undo-bar.js";
 import { LISTS } from "./lists.js";
 
@@ -173,7 +174,9 @@ export class AlbumView extends CollectionView {
     const album = this.#album;
     if (album && this.actions.canEdit && !this.#title.hidden) {
       const name = (await renameInPlace(this.#title, album.name, t("kept.name")))?.trim();
-      await (name && name !== album.name && this.whole.renameAlbum(album.id, name));
+      if (name && name !== album.name) {
+        await useName(name, { title: t("edit.rename"), submit: t("edit.rename"), use: (text) => this.whole.renameAlbum(album.id, text) });
+      }
     }
   }
 }

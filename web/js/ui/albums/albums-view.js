@@ -6,7 +6,7 @@ import { button, element } from "../element.js";
 import { icon } from "../icons.js";
 import { picture } from "../picture.js";
 import { VirtualGrid } from "../virtual-grid.js";
-import { askAlbumName } from "./add-to-album.js";
+import { makeAlbum } from "./add-to-album.js";
 
 /** @typedef {{key: string, title: string, facts: string, cover: number|null}} Card */
 
@@ -49,7 +49,7 @@ export class AlbumsView extends CollectionView {
       render: (card) => this.#card(card) });
     this.fill(element("div", { className: "view-head album-head" },
       element("h2", { tabIndex: -1 }, t("tabs.albums")),
-      this.actions.canEdit && button("button small", [icon("add", 18), t("albums.new")], () => this.#create())),
+      this.actions.canEdit && button("button small", [icon("add", 18), t("albums.new")], () => makeAlbum(this.whole, []))),
     this.#grid, count === 0 && element("p", { className: "view-empty" }, t("albums.none"), " ", this.actions.canEdit && t("albums.how")));
     this.#grid.items = this.#cards;
     if (hadFocus) {
@@ -66,11 +66,6 @@ export class AlbumsView extends CollectionView {
       element("div", { className: "card-text" },
         element("h3", {}, element("a", { className: "card-open", href: `#${this.whole.address}/albums/${key}`, title }, title)),
         element("p", { className: "hint" }, facts)));
-  }
-
-  async #create() {
-    const name = await askAlbumName();
-    await (name && this.whole.addToAlbum(name, []));
   }
 }
 

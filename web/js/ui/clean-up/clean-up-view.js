@@ -10,6 +10,7 @@ import { countSections, QueueBar } from "../collection/queue-bar.js";
 import { button, element } from "../element.js";
 import { icon } from "../icons.js";
 import { say } from "../live.js";
+import { showFailure } from "../notice-list.js";
 import { listenForKeys } from "../shortcuts.js";
 import { undoText } from "../undo-bar.js";
 import { askAcceptAll } from "./accept-dialog.js";
@@ -355,7 +356,7 @@ export class CleanUpView extends CollectionView {
     this.#resume(new Set(questions.filter(({ shots }) => shots.some(({ changed }) => changed)).flatMap(imagesOf)));
     this.#refresh();
     if (heldBack > 0) {
-      this.tell(plural("cleanUp.heldBack", heldBack), { bad: true });
+      showFailure(() => ({ text: plural("cleanUp.heldBack", heldBack) }));
     }
     if (rows.length === 0) {
       return;

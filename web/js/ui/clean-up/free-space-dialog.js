@@ -1,6 +1,7 @@
 // The dialog that frees the space of set-aside photos: it moves them away and back, or exports a list.
 
 import { session } from "../../api/client.js";
+import { fileReason } from "../../failure.js";
 import { plural, t } from "../../i18n.js";
 import { keep, kept } from "../../insight/kept.js";
 import { browseFolders } from "../collection/folder-browser.js";
@@ -33,7 +34,7 @@ export async function findPlaces({ client, collection: { id, folder }, whole }) 
 /** List the files that a move left in place. @param {import("../../api/collections.js").MoveOutcome} outcome */
 export function showFailures({ failed, failures }) {
   openSheet(plural("cleanUp.notMoved", failed), failures.map(({ path, reason }) =>
-    element("p", {}, element("b", {}, path), " ", reason)), { className: "clean-up-sheet" });
+    element("p", {}, element("b", {}, path), " ", fileReason(reason, "notMoved"))), { className: "clean-up-sheet" });
 }
 
 /**

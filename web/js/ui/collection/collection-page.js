@@ -1,8 +1,8 @@
 // <ic-collection>: the page of a saved collection, #/c/ID.
 
 import * as api from "../../api/collections.js";
-import { ApiError } from "../../api/client.js";
 import { KeptCollection } from "../../collection/kept-collection.js";
+import { failureText, fileReason, isBecause, jobNotes } from "../../failure.js";
 import { formatNumber, plural, t } from "../../i18n.js";
 import { sidecarOf } from "../../images/companions.js";
 import { sortOut } from "../../images/files.js";
@@ -10,6 +10,8 @@ import { reasonOf } from "../../reason.js";
 import { areSnapshots } from "../../insight/dates.js";
 import { keep, kept, LAST_COLLECTION } from "../../insight/kept.js";
 import { isRunning } from "../../insight/refinement.js";
+import { hasFailure, reportFailure } from "../notice-list.js";
+import { useName } from "../sheet.js";
 import { askForget, askNewFolder, askOptions, askSharing, askTextReading } from "./collection-dialogs.js";
 import { LISTS } from "../albums/lists.js";
 import { countText } from "../count-text.js";
@@ -18,7 +20,6 @@ import { button, element } from "../element.js";
 import { groupingsOf } from "../group-by.js";
 import { icon } from "../icons.js";
 import { say } from "../live.js";
-import "../notice-list.js";
 import { MANY_IMAGES } from "../progress-plan.js";
 import { renameInPlace } from "../rename-field.js";
 import { Results } from "../results-view.js";
@@ -121,8 +122,6 @@ export class CollectionPage extends HTMLElement {
   #isHurried = false;
   /** @type {any} */
   #notices = element("ic-notices", { className: "notices" });
-  /** @type {any} messages that must not push the photos down */
-  #toasts = element("ic-notices", { className: "toasts" });
 
   connectedCallback() {
     if (this.firstChild) {
@@ -133,7 +132,7 @@ export class CollectionPage extends HTMLElement {
     this.#bar.names.append(this.#work.node);
     this.append(this.#bar.node, input({ className: "files" }), input({ className: "folder", webkitdirectory: true }),
       element("span", { hidden: true }, button("choose-files", ""), button("choose-folder", "")),
-      this.#notices, this.#body, this.#toasts);
+      this.#notices, this.#body);
     listenForFiles(this, {
       isOpen: () => !this.hidden && this.#collection !== null && !document.querySelector("dialog[open]")
         && ("takeFiles" in this.#shown || (this.#collection.folder === null && !this.#collection.isReadOnly)),
@@ -202,7 +201,6 @@ export class CollectionPage extends HTMLElement {
     this.#isHurried = false;
     this.classList.remove("read-only");
     this.#bar.search.input.value = "";
-    this.#toasts.remove();
     this.#notices.remove();
     for (const part of [this.#body, this.#bar.tools, this.#bar.title, this.#bar.facts]) {
       part.replaceChildren();
@@ -216,9 +214,10 @@ export class CollectionPage extends HTMLElement {
     collection.addEventListener("images", () => this.#drawWork(), { signal });
     collection.addEventListener("job", () => {
       this.#drawWork();
-      const text = collection.job?.state === "done" && collection.job.message;
-      if (text && (collection.folder || text.includes("hidden photo"))) { // or an upload would vanish without a word
-        this.#notices.show("scan", () => ({ tone: "info", dismissable: true, text }));
+      const { job, folder } = collection;
+      const notes = () => (job?.state === "done" ? jobNotes(job, folder ? [] : ["unreadable"]) : "");
+      if (notes()) {
+        this.#notices.show("scan", () => ({ tone: "info", dismissable: true, text: notes() }));
       }
     }, { signal });
     collection.addEventListener("background", () => this.#drawWork(), { signal });
@@ -237,8 +236,9 @@ export class CollectionPage extends HTMLElement {
     }, { signal, passive: true });
     const look = async () => {
       if (document.visibilityState === "visible") {
-        await collection.check().then(() => this.#notices.remove("trouble-connection"),
-          (error) => signal.aborted || this.#showError(error));
+        // No action of the user has failed, so this message goes when its cause does.
+        await collection.check().then(() => this.#notices.remove("unreachable"), (error) => signal.aborted || hasFailure()
+          || this.#notices.show("unreachable", () => ({ tone: "bad", text: failureText(error) })));
       }
     };
     document.addEventListener("visibilitychange", look, { signal });
@@ -441,21 +441,8 @@ export class CollectionPage extends HTMLElement {
    * @param {() => void} [retry]
    */
   #showError(error, retry) {
-    const code = error instanceof ApiError ? error.code : "page";
-    if (code === "page") {
-      console.error(error);
-    }
-    if (code === "server" && error.message.includes("collections relocate")) { // the server's advice
-      this.#notices.show("no-folder", () => ({ tone: "bad", dismissable: true,
-        text: t("kept.noFolder", { folder: this.#collection?.folder ?? "" }),
-        actions: [{ label: t("kept.relocate"), run: () => this.#relocate() }] }));
-      return;
-    }
-    const isKnown = ["connection", "missing", "changed", "answer"].includes(code) || !error.message;
-    const text = `${t(`error.title.${code}`)}. ${code === "changed" ? t("kept.changed")
-      : isKnown ? t(`error.text.${code}`) : error.message}`;
-    this.#notices.show(`trouble-${code}`, () => ({ tone: code === "changed" ? "info" : "bad", text,
-      dismissable: true, actions: retry ? [{ label: t("app.retry"), run: retry }] : [] }));
+    const relocate = { label: t("kept.relocate"), run: () => this.#relocate() };
+    reportFailure(error, isBecause(error, "folderGone") ? { actions: [relocate] } : { retry });
   }
 
   // ---- Actions ----
@@ -493,7 +480,7 @@ export class CollectionPage extends HTMLElement {
       if (errors.length) {
         this.#notices.show("refused", () => ({ tone: "warn", dismissable: true,
           text: plural("choose.leftOut", errors.length),
-          list: () => errors.map(({ name, reason }) => `${name}: ${reason}`) }));
+          list: () => errors.map(({ name, reason }) => `${name}: ${fileReason(reason)}`) }));
       }
       await (job && collection.follow(job));
       this.#reportAdded(collection, before);
@@ -534,7 +521,6 @@ export class CollectionPage extends HTMLElement {
   #relocate() {
     return this.#try(async (collection) => {
       if (await askNewFolder(collection)) {
-        this.#notices.remove("no-folder");
         this.#write();
         await this.#update();
       }
@@ -545,7 +531,7 @@ export class CollectionPage extends HTMLElement {
     return this.#try(async (collection) => {
       const name = (await renameInPlace(this.#bar.title, collection.name))?.trim();
       if (name && name !== collection.name) {
-        await collection.setName(name);
+        await useName(name, { title: t("kept.rename"), submit: t("edit.rename"), use: (text) => collection.setName(text) });
         this.#write();
       }
     });

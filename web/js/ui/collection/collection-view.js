@@ -11,6 +11,7 @@ import { openExport } from "../export-dialog.js";
 import { ExportProgress } from "../export-progress.js";
 import { icon } from "../icons.js";
 import { say } from "../live.js";
+import { reportFailure } from "../notice-list.js";
 import { showPicture } from "../picture-dialog.js";
 import { Selection } from "../selection.js";
 
@@ -18,7 +19,7 @@ import { Selection } from "../selection.js";
  * @typedef {import("../../api/collections.js").Image} Image
  * @typedef {import("../../api/collections.js").Decided} Decided
  * @typedef {{id: string, revision: string, folder: string|null, images: number}} Shown the collection
- * @typedef {{bad?: boolean, label?: string, act?: () => unknown}} Telling
+ * @typedef {{label?: string, act?: () => unknown}} Telling
  */
 
 /** @typedef {(id: string, revision: Shown["revision"]) => Promise<Decided>} Change */
@@ -63,7 +64,7 @@ export class CollectionView extends HTMLElement {
   /** @type {{actions: Actions, life: AbortController, buttons?: ActionButtons}|null} rebuilt for each language */
   #made = null;
   #dock = element("div", { className: "dock" }, this.#exporting.node);
-  #message = element("div", { className: "notice told", hidden: true });
+  #message = element("div", { className: "notice told success", hidden: true });
 
   constructor() {
     super();
@@ -195,29 +196,21 @@ export class CollectionView extends HTMLElement {
     try {
       return await work();
     } catch (error) {
-      const { name, code, message } = /** @type {Error & {code?: string}} */ (error);
-      if (name !== "AbortError" && this.isConnected) {
-        if (!code) {
-          console.error(error);
-        }
-        this.tell(`${t(`error.title.${code ?? "page"}`)}. ${message}`,
-          { bad: true, label: t("app.retry"), act: () => this.attempt(work) });
-      }
+      reportFailure(error, { retry: () => this.attempt(work) });
       return undefined;
     }
   }
 
   /**
-   * Show a message with an optional action.
+   * Say what was done, with an optional action. Failures go to `reportFailure`.
    * @param {string} text
    * @param {Telling} [how]
    */
-  tell(text, { bad = false, label = "", act } = {}) {
+  tell(text, { label = "", act } = {}) {
     const hide = () => {
       this.#message.hidden = true;
     };
-    this.#message.classList.toggle("bad", bad);
-    this.#message.replaceChildren(icon(bad ? "alert" : "check"),
+    this.#message.replaceChildren(icon("check"),
       element("p", { className: "words" }, text),
       ...(act ? [button("button small", label, () => {
         hide();
@@ -229,7 +222,7 @@ export class CollectionView extends HTMLElement {
     if (this.#message.parentNode !== this) {
       this.prepend(this.#message);
     }
-    say(text, { urgent: bad });
+    say(text);
   }
 
   /** Replace the view's content. @param {...(Node|false|null)} nodes */

@@ -1,5 +1,7 @@
 // The dialog that corrects when or where photos were taken.
 
+import { ApiError } from "../../api/client.js";
+import { failureText, isBecause } from "../../failure.js";
 import { plural, t } from "../../i18n.js";
 import { button, element } from "../element.js";
 import { openSheet } from "../sheet.js";
@@ -29,8 +31,9 @@ export function askCorrection(collection, ids) {
       await collection.correct(ids, what.value === "place" ? "place" : "date",
         what.value === "shift" ? text.replace(/^\d/, "+$&") : text);
       dialog.close();
-    } catch {
-      problem.textContent = t(`correct.refused.${what.value}`);
+    } catch (error) {
+      const isRefused = error instanceof ApiError && error.code === "refused" && !isBecause(error, "noDate") && !isBecause(error, "notAllowed");
+      problem.textContent = isRefused ? t(`correct.refused.${what.value}`) : failureText(error);
       problem.hidden = false;
       submit.toggleAttribute("disabled", false);
       input.focus();

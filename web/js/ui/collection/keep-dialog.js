@@ -5,7 +5,7 @@ import { keep, settingsOf } from "../../collection/keeping.js";
 import { formatSize, language, plural, t } from "../../i18n.js";
 import { isSidecar } from "../../images/companions.js";
 import { button, element } from "../element.js";
-import { openSheet } from "../sheet.js";
+import { openSheet, problemLine } from "../sheet.js";
 import { stageText } from "../stage-text.js";
 import { WorkBar } from "./work-bar.js";
 
@@ -32,14 +32,14 @@ export function askToKeep(collection, store, options) {
   const start = /** @type {HTMLButtonElement} */ (button("button primary", t("kept.keep"), null,
     { type: "submit" }));
   const work = new WorkBar();
-  const problem = element("p", { className: "problem", role: "alert", hidden: true });
+  const problem = problemLine(t("kept.keepFailed"));
   const form = element("form", {}, element("div", { className: "field" },
     element("label", { htmlFor: name.id }, t("kept.name")), name),
   element("p", { className: "hint" }, plural("kept.what", images.length,
     { size: formatSize(images.reduce((sum, { file }) => sum + file.size, 0)) })),
   images.some(({ companions }) => !companions.every(isSidecar))
     && element("p", { className: "hint" }, t("kept.noCompanions")),
-  problem, work.node, element("p", { className: "sheet-buttons" }, start));
+  problem.node, work.node, element("p", { className: "sheet-buttons" }, start));
   /** @type {AbortController|null} */
   let abort = null;
   /** @type {string|null} */
@@ -49,7 +49,7 @@ export function askToKeep(collection, store, options) {
     event.preventDefault();
     abort = new AbortController();
     start.disabled = name.readOnly = true;
-    problem.hidden = true;
+    problem.show();
     try {
       id = await keep(collection, images, { name: name.value.trim(),
         settings: settingsOf(collection, options), signal: abort.signal,
@@ -57,8 +57,7 @@ export function askToKeep(collection, store, options) {
           work.show(stageText(stage, done, total, images.length), done, total) });
       dialog.close();
     } catch (error) {
-      problem.textContent = t("kept.keepFailed", { why: /** @type {Error} */ (error).message });
-      problem.hidden = false;
+      problem.show(error);
     }
     abort = null;
     start.disabled = name.readOnly = false;

@@ -1,5 +1,6 @@
 // <ic-comparison>: two groupings of a collection side by side: which group became which, and what moved.
 
+import { jobError } from "../../api/client.js";
 import { criterionName, isByCategory } from "../../collection/criterion.js";
 import { formatNumber, plural, t } from "../../i18n.js";
 import { askSettings } from "../collection/collection-dialogs.js";
@@ -206,11 +207,11 @@ export class ComparisonView extends CollectionView {
   async #add(settings) {
     await this.attempt(async () => {
       const { id, job } = await this.client.createGrouping(this.collection.id, { settings });
-      const { state, message } = await this.client.waitForJob(job, { signal: this.life,
+      const ended = await this.client.waitForJob(job, { signal: this.life,
         onProgress: ({ stage, done, total }) => this.#work.show(
           stageText(stage, done, total, this.collection.images), done, total) });
-      if (state === "failed") {
-        throw Object.assign(new Error(message ?? ""), { code: "server" });
+      if (ended.state === "failed") {
+        throw jobError(ended);
       }
       this.#sides.after = id;
       await this.reload();

@@ -13,6 +13,7 @@ import { icon } from "../icons.js";
 import { say } from "../live.js";
 import { askClass, askToMerge } from "../move-dialog.js";
 import { askMyGroups } from "../my-groups.js";
+import { reportFailure } from "../notice-list.js";
 import { FOLLOWERS, keptPlace } from "../route.js";
 import { askName } from "../sheet.js";
 import { listenForKeys } from "../shortcuts.js";
@@ -59,7 +60,7 @@ class ReviewView extends CollectionView {
   #tabs = element("div", { className: "review-modes", role: "group" });
   #undoButton = element("span");
   #progress = element("p", { className: "review-progress" });
-  #last = element("p", { className: "hint review-last" });
+  #last = element("p", { className: "hint review-last success" });
   #body = element("div", { className: "review-body", tabIndex: -1 });
 
   connectedCallback() {
@@ -213,10 +214,8 @@ class ReviewView extends CollectionView {
           onclick: () => this.whole.showFollowers(followers) }, plural("review.followers", followers.length)));
       }
     } catch (error) {
-      const { code, message } = /** @type {Error & {code: string}} */ (error);
       note.remove();
-      this.isConnected ? this.tell(t("review.failed", { what: words, why: message || t(`error.title.${code}`) }), { bad: true })
-        : this.whole.dispatchEvent(new CustomEvent("trouble", { detail: error }));
+      reportFailure(error, { what: t("review.failed", { what: words }) });
     }
   }
 
@@ -236,9 +235,12 @@ class ReviewView extends CollectionView {
 
   #undo() {
     const step = this.#review?.steps.at(-1);
-    this.#note(t(step ? "review.undone" : "edit.nothingToUndo"));
+    const note = this.#note(t(step ? "review.undone" : "edit.nothingToUndo"));
     if (step) {
-      this.#review.undo().catch(({ code }) => this.tell(t("review.failed", { what: t("edit.undo"), why: t(`error.title.${code}`) }), { bad: true }));
+      this.#review.undo().catch((error) => {
+        note.remove();
+        reportFailure(error, { what: t("review.failed", { what: t("edit.undo") }) });
+      });
       step.question ? this.#next("images") : this.#fetchNext();
     }
   }
