@@ -1,0 +1,188 @@
+// SPDX-License-Identifier: Apache-2.0
+// What the page promises about corrections, as a plain list of steps. It shares no code with the page or the server.
+// It cannot tell which groups the program finds, so after a regrouping it checks only that the corrections hold, and
+// from then on expects those groups whenever the conditions are the same.
+
+import assert from "node:assert/strict";
+
+/**
+ * @typedef {{title: string|null, photos: string[]}} Group a null title stands for any that nobody typed
+ * @typedef {{groups: Group[], loose: string[]}} Sorting
+ * @typedef {Sorting & {aspect: string, stop: number|null, undo: string|null, canRedo: boolean, hiddenCount: number}} View
+ *   `stop` is the slider's, and `undo` the words of that button
+ * @typedef {object} Step one action of a user
+ * @property {"move"|"group"|"ungroup"|"rename"|"merge"|"hide"|"unhide"} kind
+ * @property {string[]} photos
+ * @property {string[]} [company] the photos of the group that they join
+ * @property {string} [name] the name that their group gets
+ */
+
+const UNDO_WORDS = { move: /Moved/, group: /Moved/, ungroup: /Ungrouped/, rename: /Renamed/, merge: /Merged/, hide: /Hid/, unhide: /Unhid/ };
+
+/** A name that the program would never give. @param {number} number */
+export const typedName = (number) => `Name ${number}`;
+
+/** A merge may join several in one title. @param {string|null} title */
+const typedNamesIn = (title) => title?.match(/Name \d+/g) ?? [];
+
+const without = (photos, others) => photos.filter((photo) => !others.includes(photo));
+const within = (photos, others) => photos.filter((photo) => others.includes(photo));
+const groupOf = ({ groups }, photo) => groups.find(({ photos }) => photos.includes(photo));
+const isHiding = ({ kind }) => kind === "hide" || kind === "unhide";
+
+/** The photos that a step may take out of their group. @param {Step} step */
+const movedBy = ({ kind, photos, company = [] }) =>
+  (kind === "merge" ? [...photos, ...company] : ["move", "group", "ungroup"].includes(kind) ? photos : []);
+
+/** The order of groups and photos is no promise. @param {Sorting} sorting @returns {Sorting} */
+export function inOrder({ groups, loose }) {
+  return { loose: loose.toSorted(), groups: groups.filter(({ photos }) => photos.length > 0)
+    .map((group) => ({ ...group, photos: group.photos.toSorted() })).sort((a, b) => a.photos[0].localeCompare(b.photos[0])) };
+}
+
+/** @param {Sorting} sorting */
+export const linesOf = ({ groups, loose }) =>
+  [...groups.map(({ title, photos }) => `${title}: ${photos.join(" ")}`), `in no group: ${loose.join(" ")}`];
+
+/** What a step makes of the groups that it was taken in. @param {Sorting} before @param {Step} step @returns {Sorting} */
+function after(before, { kind, photos, company = [], name }) {
+  const kept = ({ title }) => (typedNamesIn(title).length > 0 ? title : null); // Other names follow their photos.
+  const groups = before.groups.map((group) => ({ title: kept(group), photos: without(group.photos, photos) }));
+  const loose = without(before.loose, photos);
+  if (kind === "move" || kind === "merge") {
+    const target = groupOf({ groups }, company[0]);
+    const joining = kind === "merge" ? kept(groupOf(before, photos[0])) : null;
+    target.photos.push(...photos);
+    target.title = name ?? (target.title && joining ? [target.title, joining, `${target.title} + ${joining}`, `${joining} + ${target.title}`]
+      : target.title ?? joining);
+  } else if (kind === "group" || kind === "rename") {
+    groups.push({ title: name ?? null, photos });
+  } else if (kind === "ungroup") {
+    loose.push(...photos);
+  }
+  return inOrder({ groups, loose });
+}
+
+/** @param {Sorting} shown @param {Sorting} wanted whose titles may be lists of those that are right */
+function assertSorting(shown, wanted, why) {
+  const groups = wanted.groups.map(({ title, photos }) => {
+    const given = groupOf(shown, photos[0])?.title ?? null;
+    const isRight = title === null ? typedNamesIn(given).length === 0 : [title].flat().includes(given);
+    return { title: isRight ? given : title ?? "(no typed name)", photos };
+  });
+  const [got, expected] = [linesOf(shown), linesOf({ ...wanted, groups })];
+  assert.ok(got.join() === expected.join(), `${why}. Expected:\n  ${expected.join("\n  ")}`);
+}
+
+export class Model {
+  /** @type {(Step & {aspect: string, id: number})[]} */
+  done = [];
+  undone = [];
+  #nSteps = 0;
+  /** @type {Map<string, {sorting: Sorting, why: string}>} by their conditions */
+  #expected = new Map();
+
+  /** @param {string[]} photos */
+  constructor(photos) {
+    this.photos = photos;
+  }
+
+  get hidden() {
+    return this.done.filter(isHiding).reduce((hidden, { kind, photos }) =>
+      (kind === "hide" ? [...new Set([...hidden, ...photos])] : without(hidden, photos)), []).sort();
+  }
+
+  /** Each aspect has its own corrections. */
+  #correctionsIn(aspect) {
+    return this.done.filter((step) => step.aspect === aspect && !isHiding(step));
+  }
+
+  /** All that the groups may depend on. */
+  #conditionsOf({ aspect, stop }) {
+    return JSON.stringify([aspect, stop, this.photos.length, this.hidden, this.#correctionsIn(aspect).map(({ id }) => id)]);
+  }
+
+  /**
+   * @param {Step} step
+   * @param {View} view in which it was taken
+   * @param {boolean} isExact whether it changes no other photo, and `view` was up to date
+   */
+  take(step, view, isExact) {
+    this.done.push({ ...step, aspect: view.aspect, id: this.#nSteps++ });
+    this.undone = [];
+    if (isExact && step.kind !== "unhide") {
+      this.#expected.set(this.#conditionsOf(view), { sorting: after(view, step), why: "The edit did not do just what it says" });
+    }
+  }
+
+  /** A step that was taken in an outdated view is not about the photos that were moved since. @param {Step} step @param {Step[]} unseen */
+  narrowed(step, unseen) {
+    const moved = unseen.flatMap(movedBy);
+    const isAboutGroups = step.kind === "merge" || step.kind === "rename";
+    return { ...step, photos: isAboutGroups ? without(step.photos, moved) : step.photos, company: without(step.company ?? [], moved) };
+  }
+
+  undo() {
+    this.undone.push(this.done.pop());
+  }
+
+  redo() {
+    this.done.push(this.undone.pop());
+  }
+
+  /** The program may find other groups from now on. */
+  forgetGroups() {
+    this.#expected.clear();
+  }
+
+  /** Throws unless the view keeps every promise. @param {View} view */
+  check(view) {
+    const { hidden } = this;
+    assert.deepEqual([...view.groups.flatMap(({ photos }) => photos), ...view.loose].sort(), without(this.photos, hidden).sort(),
+      "Each photo that is not hidden must be shown once");
+    assert.equal(view.hiddenCount, hidden.length, "The number of hidden photos is wrong");
+    const corrections = this.#correctionsIn(view.aspect);
+    corrections.forEach((step, index) => this.#checkHolds(view, step, corrections.slice(index + 1)));
+    const names = view.groups.flatMap(({ title }) => typedNamesIn(title));
+    assert.deepEqual(without(names, corrections.flatMap(({ name }) => typedNamesIn(name))), [], "A name is shown that was undone or refused");
+    const expected = this.#expected.get(this.#conditionsOf(view));
+    if (expected) {
+      assertSorting(view, expected.sorting, expected.why);
+    }
+    const last = this.done.at(-1);
+    assert.ok(last ? UNDO_WORDS[last.kind].test(view.undo) : view.undo === null, `Undo must offer ${last?.kind ?? "nothing"}`);
+    assert.equal(view.canRedo, this.undone.length > 0, "Redo must be offered just while a step is undone");
+  }
+
+  /** Expect a view that has passed `check` whenever its conditions return. @param {View} view */
+  remember(view) {
+    this.#expected.set(this.#conditionsOf(view), { sorting: view, why: "The groups were others under the same conditions" });
+  }
+
+  /** A correction holds for those of its photos that no later one is about. */
+  #checkHolds(view, step, later) {
+    const { kind, name, company = [] } = step;
+    const gone = [...later.flatMap(movedBy), ...this.hidden];
+    const photos = without(step.photos, gone);
+    const isWhole = (some) => within(some, gone).length === 0;
+    const lost = `A correction is lost: ${JSON.stringify(step)}`;
+    /** All of `some` are in one group, with at least one of `others` unless any of those has left. */
+    const haveJoined = (some, others) => {
+      const members = groupOf(view, some[0])?.photos ?? [];
+      return without(some, members).length === 0 && (others.length === 0 || !isWhole(others) || within(others, members).length > 0);
+    };
+    if (kind === "ungroup") {
+      assert.deepEqual(without(photos, view.loose), [], lost);
+    } else if (kind === "merge") { // Which of the two groups joins the other is up to the program.
+      assert.ok(haveJoined(photos, company) || haveJoined(without(company, gone), step.photos), lost);
+    } else if (kind !== "rename") {
+      assert.ok(haveJoined(photos, company), lost);
+    }
+    const named = movedBy(step).length > 0 ? movedBy(step) : step.photos;
+    const heir = view.groups.find((group) => within(named, group.photos).length > named.length / 2 && group.photos.length <= 2 * named.length);
+    const isReplaced = heir && later.some((one) => (one.name || one.kind === "merge") && within([...one.photos, ...one.company ?? []], heir.photos).length > 0);
+    if (name && heir && isWhole(named) && !isReplaced) {
+      assert.equal(heir.title, name, lost);
+    }
+  }
+}

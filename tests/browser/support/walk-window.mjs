@@ -1,0 +1,237 @@
+// SPDX-License-Identifier: Apache-2.0
+// One browser of a random walk. It acts through the page's controls, and reads only what the page shows.
+
+import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
+import { basename } from "node:path";
+
+import { hashesOf, readArchive } from "./archive.mjs";
+import { dropFiles, openPage } from "./browser.mjs";
+import { Client, t } from "./client.mjs";
+import { samples } from "./images.mjs";
+import { inOrder } from "./walk-model.mjs";
+
+/** So tall that the lists have all their photos in the page, and so coarse that drawing them costs little. */
+const SCREEN = { viewport: { width: 1440, height: 1600 }, deviceScaleFactor: 0.5, reducedMotion: "reduce" };
+const PATHS = hashesOf(samples());
+
+export const nameOf = (path) => basename(path, ".jpg");
+
+/**
+ * Runs in the page before its scripts. Short timers fire at once and long ones never, so the page asks for the other
+ * browser's edits only when the walk lets it. `whenIdle` resolves when no timer or write to the browser's database is left.
+ */
+function controlTime() {
+  const [LONG_MS, HURRIED_MS] = [1000, 20];
+  const { setTimeout: start, clearTimeout: stop } = window;
+  const { transaction } = IDBDatabase.prototype;
+  const pending = new Set();
+  window.setTimeout = (act, delay = 0, ...values) => {
+    if (delay >= LONG_MS) {
+      return 0;
+    }
+    const timer = start(() => pending.delete(timer) && act(...values), Math.min(delay, HURRIED_MS));
+    pending.add(timer);
+    return timer;
+  };
+  window.clearTimeout = (timer) => pending.delete(timer) && stop(timer);
+  IDBDatabase.prototype.transaction = function (...values) {
+    const begun = transaction.apply(this, values);
+    pending.add(begun);
+    ["complete", "abort"].forEach((type) => begun.addEventListener(type, () => pending.delete(begun)));
+    return begun;
+  };
+  window.whenIdle = async () => {
+    while (pending.size > 0 || document.body.dataset.view === "working") {
+      await new Promise((resolve) => { start(resolve, HURRIED_MS); });
+    }
+    await new Promise(requestAnimationFrame);
+    return pending.size === 0;
+  };
+  localStorage.setItem("rows:", "true"); // Unlike cards, rows show all photos.
+}
+
+/** Runs in the page. Null unless it shows the groups. */
+function readPage(redoWords) {
+  const all = (selector, root = document) => [...root.querySelectorAll(selector)].filter((node) => node.checkVisibility());
+  const photosIn = (root) => all(".photo", root).map(({ ariaLabel }) => ariaLabel.replace(/\.jpg.*/, ""));
+  const [wall] = all("ic-cluster-wall");
+  const [undo] = all(".toolbar .undo:enabled");
+  return wall ? {
+    groups: all(".card", wall).map((card) => ({ key: card.dataset.key, title: card.querySelector("h3").textContent, photos: photosIn(card) })),
+    loose: all("[data-place=unclustered]", wall).flatMap(photosIn),
+    aspect: all(".group-by :is([aria-pressed=true], [aria-current] b)")[0]?.textContent,
+    stop: all("ic-granularity input")[0]?.valueAsNumber ?? null,
+    lastStop: Number(all("ic-granularity input")[0]?.max ?? 0),
+    undo: undo?.ariaLabel ?? null,
+    canRedo: all(".toolbar button").some(({ ariaLabel }) => ariaLabel === redoWords),
+    hiddenCount: parseInt(all(".hidden-switch")[0]?.textContent ?? "0"),
+    messages: all(".notice .text, .problem").map(({ textContent }) => textContent),
+    hasFailure: all(".notice.bad, .problem").length > 0,
+  } : null;
+}
+
+export class Window extends Client {
+  /** @type {import("./walk-model.mjs").View} what it showed at the last check */
+  shown;
+  /** @type {import("./walk-model.mjs").Step[]} what the other browser has done or undone since */
+  unseen = [];
+  /** The steps that its Undo and Redo stood for at that check. */
+  offered = {};
+  #requests = new Set();
+  #nRequests = 0;
+
+  /** @param {string} label for the list of steps @param {string} url */
+  static async open(label, url) {
+    const page = await openPage("about:blank", { ...SCREEN, tolerate: /status of 4(09|12)/ }); // conflicts
+    const window = Object.assign(new Window(page), { label });
+    page.allow(new URL(url).origin);
+    page.on("request", (request) => {
+      window.#requests.add(request);
+      window.#nRequests++;
+    });
+    ["requestfinished", "requestfailed"].forEach((type) => page.on(type, (request) => window.#requests.delete(request)));
+    await page.addInitScript(controlTime);
+    await page.goto(url);
+    return window;
+  }
+
+  /** Wait until the page has nothing more to do. */
+  async settle() {
+    for (let isIdle = false; !isIdle;) {
+      const [before, wasWaiting] = [this.#nRequests, this.#requests.size > 0];
+      isIdle = await this.page.evaluate(() => window.whenIdle()) && !wasWaiting && this.#nRequests === before;
+    }
+  }
+
+  /** @returns {Promise<import("./walk-model.mjs").View>} */
+  async read() {
+    await this.settle();
+    const view = await this.page.evaluate(readPage, t("edit.redo"));
+    assert.ok(view, "The groups are not shown");
+    return { ...view, ...inOrder(view), hasConflict: view.messages.some((text) => text.includes(t("error.title.changed"))) };
+  }
+
+  /** As when the user returns to this window. */
+  async catchUp() {
+    await this.page.evaluate(() => document.dispatchEvent(new Event("visibilitychange")));
+  }
+
+  async dismissMessages() {
+    const buttons = this.page.locator(".notice > .icon-button:visible");
+    while (await buttons.count() > 0) {
+      await buttons.first().click();
+    }
+  }
+
+  // ---- Edits ----
+
+  async #selectPhotos(photos, root = this.wall.locator(".card, [data-place=unclustered]")) {
+    for (const photo of photos) {
+      await root.locator(`.photo[aria-label^="${photo}.jpg"]`).click({ modifiers: ["Control"] });
+    }
+  }
+
+  /** @param {string[]} photos @param {string} key of a group, or "unclustered" */
+  async move(photos, key) {
+    await this.#selectPhotos(photos);
+    await this.act("edit.moveTo");
+    await this.moveDialog.locator(`[data-key="${key}"] button`).click();
+  }
+
+  async makeGroup(photos, name) {
+    await this.#selectPhotos(photos);
+    await this.act("edit.newGroup");
+    await this.giveName(name);
+  }
+
+  async typeName(key, name) {
+    await this.card(key).locator(".card-rename").press("Enter");
+    await this.card(key).locator("input.rename").fill(name);
+    await this.page.keyboard.press("Enter");
+  }
+
+  /** Merge a group with another by giving it that one's name. */
+  async mergeByName(key, name) {
+    await this.typeName(key, name);
+    await this.page.locator("dialog[open] .primary").click();
+  }
+
+  async hide(photos) {
+    await this.#selectPhotos(photos);
+    await this.act("kept.hide");
+  }
+
+  /** Look at the hidden photos, unhide those given, and return. @returns {Promise<string[]>} all that were listed */
+  async visitHidden(photos) {
+    await this.page.locator(".hidden-switch").click();
+    await this.wall.waitFor({ state: "hidden" });
+    await this.page.locator(".photo:visible").first().waitFor();
+    await this.settle();
+    const listed = await this.page.locator(".photo:visible").evaluateAll((cells) => cells.map(({ ariaLabel }) => ariaLabel.replace(/\.jpg.*/, "")));
+    if (photos.length > 0) {
+      await this.#selectPhotos(photos, this.page);
+      await this.act("kept.unhide");
+      await this.settle();
+    }
+    await this.page.goBack();
+    return listed.sort();
+  }
+
+  // ---- Other steps ----
+
+  async groupAgain() {
+    const answered = this.page.waitForResponse("**/v1/cluster");
+    await this.useSetting("settings.again");
+    await answered;
+  }
+
+  addPhotos(paths) {
+    return dropFiles(this.page, this.page.locator("main"), paths);
+  }
+
+  async keep() {
+    await this.button("kept.keepThis").click();
+    await this.button("kept.keep").click();
+    await this.page.locator("ic-collection ic-cluster-wall").waitFor();
+  }
+
+  /** Load an address anew, also if it differs from the present one only after the "#". */
+  async load(url) {
+    await this.page.goto("about:blank");
+    this.#requests.clear();
+    await this.page.goto(url);
+  }
+
+  async reload() {
+    await this.page.reload();
+  }
+
+  /** Press Back until the page offers to choose photos. */
+  async backToStart() {
+    while (await this.results.isVisible()) {
+      await this.page.goBack();
+      await this.settle();
+    }
+  }
+
+  // ---- Exports ----
+
+  /** @returns {Promise<{title: string, photos: string[]}[]>} the folders of an archive, whose photos are known by their bytes */
+  async exportFolders() {
+    const files = readArchive(await this.exportTo("zip")).filter(({ name }) => name !== "groups.csv");
+    return [...Map.groupBy(files, ({ name }) => name.split("/")[0])]
+      .map(([title, some]) => ({ title, photos: some.map(({ name, sha256 }) => nameOf(PATHS.get(sha256) ?? `unknown bytes in ${name}`)) }));
+  }
+
+  /** The same for the sections of a gallery. A single one has no title. */
+  async exportGallery() {
+    await this.previewExport("gallery");
+    await this.exportDialog.getByLabel(t("export.showNames")).check();
+    const text = readFileSync(await this.download(() => this.confirmExport()), "utf8");
+    return this.page.evaluate((source) => [...new DOMParser().parseFromString(source, "text/html").querySelectorAll(".rows")].map((rows) => ({
+      title: rows.previousElementSibling?.textContent ?? null,
+      photos: [...rows.querySelectorAll("figure")].map(({ textContent }) => textContent.replace(/\.jpg$/, "")),
+    })), text.replace(/<style>.*?<\/style>| style="[^"]*"| src="[^"]*"/gs, ""));
+  }
+}
