@@ -204,6 +204,7 @@ ica_script(long/model_loads published/test_embeddings.py ${long} ${published} AR
 ica_script(long/presets published/test_embeddings.py ${long} ${published} ARGUMENTS -k proof_of_concept)
 ica_script(long/captions published/test_smolvlm.py ${long} ${published} ARGUMENTS -k tokens -k command_line)
 ica_test(long/actions ${long} COMMAND ${node} browser ${CMAKE_CURRENT_SOURCE_DIR}/browser/actions.test.mjs)
+ica_test(long/page_walk ${long} COMMAND ${node} browser ${CMAKE_CURRENT_SOURCE_DIR}/browser/walk.test.mjs)
 
 set(soak COMMAND ${ICA_PYTHON} ${PROJECT_SOURCE_DIR}/bench/bench_soak.py $<TARGET_FILE:image-cluster-ai>)
 ica_test(long/soak ${long} ${soak})

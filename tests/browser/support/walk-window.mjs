@@ -6,7 +6,7 @@ import { readFileSync } from "node:fs";
 import { basename } from "node:path";
 
 import { hashesOf, readArchive } from "./archive.mjs";
-import { dropFiles, openPage } from "./browser.mjs";
+import { dropFiles, eventually, openPage } from "./browser.mjs";
 import { Client, t } from "./client.mjs";
 import { samples } from "./images.mjs";
 import { inOrder } from "./walk-model.mjs";
@@ -19,7 +19,7 @@ export const nameOf = (path) => basename(path, ".jpg");
 
 /**
  * Runs in the page before its scripts. Short timers fire at once and long ones never, so the page asks for the other
- * browser's edits only when the walk lets it. `whenIdle` resolves when no timer or write to the browser's database is left.
+ * browser's edits only when the walk lets it. `isIdle` says whether all timers and writes to the browser's database are done.
  */
 function controlTime() {
   const [LONG_MS, HURRIED_MS] = [1000, 20];
@@ -41,12 +41,9 @@ function controlTime() {
     ["complete", "abort"].forEach((type) => begun.addEventListener(type, () => pending.delete(begun)));
     return begun;
   };
-  window.whenIdle = async () => {
-    while (pending.size > 0 || document.body.dataset.view === "working") {
-      await new Promise((resolve) => { start(resolve, HURRIED_MS); });
-    }
+  window.isIdle = async () => {
     await new Promise(requestAnimationFrame);
-    return pending.size === 0;
+    return pending.size === 0 && document.body.dataset.view !== "working";
   };
   localStorage.setItem("rows:", "true"); // Unlike cards, rows show all photos.
 }
@@ -97,11 +94,12 @@ export class Window extends Client {
   }
 
   /** Wait until the page has nothing more to do. */
-  async settle() {
-    for (let isIdle = false; !isIdle;) {
-      const [before, wasWaiting] = [this.#nRequests, this.#requests.size > 0];
-      isIdle = await this.page.evaluate(() => window.whenIdle()) && !wasWaiting && this.#nRequests === before;
-    }
+  settle() {
+    return eventually(async () => {
+      const before = this.#nRequests;
+      assert.equal(this.#requests.size, 0, `No answer to ${[...this.#requests].map((request) => request.url())}`);
+      assert.ok(await this.page.evaluate(() => window.isIdle()) && this.#nRequests === before, "The page does not come to rest");
+    });
   }
 
   /** @returns {Promise<import("./walk-model.mjs").View>} */
