@@ -135,7 +135,7 @@ const EFFECTS = {
   async similar({ page, ids, start, url }) {
     await start();
     await page.locator(".likeness img").waitFor();
-    assert.match(page.url(), new RegExp(`search\\?like=${ids?.[0] ?? ""}`));
+    assert.match(page.url(), new RegExp(`search\\?.*like=${ids?.[0] ?? ""}`));
     await page.goto(url);
     await page.locator(".likeness").waitFor({ state: "hidden" });
   },

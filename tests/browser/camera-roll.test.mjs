@@ -77,7 +77,7 @@ pageTest("a camera roll becomes events, is searched, cleaned up and exported", (
       await assertEvents(client);
       const events = page.url();
       await page.goto("about:blank");
-      await page.goto(events.replace("/events", "")); // the URL that older versions used
+      await page.goto(events.replace(/\/events.*/, "")); // the URL that older versions used
       await assertEvents(client);
       assert.equal(page.url(), events);
     });

@@ -197,7 +197,7 @@ pageTest("images are found by words, filters and likeness, and make a group", at
     });
     await findSimilar();
     await found.getByText(plural("find.alike", count)).waitFor();
-    await page.waitForURL(/\/search\?like=\d+$/);
+    await page.waitForURL(/\/search\?.*like=\d+/);
     await page.reload();
     await found.getByText(plural("find.alike", count)).waitFor();
     await view.locator(".find-cell .tick").nth(0).click({ force: true });
@@ -333,7 +333,7 @@ pageTest("a correction of the folders is in the exports for training", () => ser
   await button(page, "mine.start").click();
   await client.waitForGrouping(t("mine.short"));
   const { images } = await ask(`collections/${id}/images?limit=${count}`);
-  await ask(`collections/${id}/decisions`, { kind: "gather", grouping: (await ask(`collections/${id}`)).chosen_grouping,
+  await ask(`collections/${id}/decisions`, { kind: "gather", grouping: (await ask(`collections/${id}`)).groupings.at(-1).id,
     into: "new", text: "<b>lamp", images: [images.find((image) => image.name.endsWith(name)).id] });
   await waitForJobs();
   await page.reload();

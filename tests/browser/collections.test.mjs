@@ -44,7 +44,7 @@ pageTest("what was kept survives a reload and a killed server", url, { widths: [
       ["photos", "groups", "albums", "review"].map((tab) => t(`tabs.${tab}`)));
     await eventually(async () =>
       assert.deepEqual((await sizes(client))[0], ["Signals", 10], "names and merges go along"));
-    const { groupings } = await (await fetch(`${server.api}/v1/collections/${page.url().split("/").at(-1)}`)).json();
+    const { groupings } = await (await fetch(`${server.api}/v1/collections/${/#\/c\/(\w+)/.exec(page.url())[1]}`)).json();
     assert.equal(groupings[0].settings.describer, undefined, "the server chooses, also once SigLIP is installed");
 
     const other = (await client.groups())[1];
@@ -147,7 +147,7 @@ test("another window learns what was decided, photos are added, and all is forgo
 
   const phone = await openPage(page.url(), { width: 360 }); // Its button has no room for words, so the first press only tells.
   const third = new Client(phone);
-  const albums = async () => (await (await fetch(`${server.api}/v1/collections/${page.url().split("/").at(-1)}/albums`)).json())
+  const albums = async () => (await (await fetch(`${server.api}/v1/collections/${/#\/c\/(\w+)/.exec(page.url())[1]}/albums`)).json())
     .albums.map(({ name }) => name);
   await third.button("edit.undoWhat", { what }).click();
   await third.dock.getByText(what, { exact: true }).waitFor();

@@ -67,7 +67,7 @@ pageTest("photos are grouped by colour and by typed names", () => server.url, RE
     assert.match([...foldersOf(readArchive(await client.exportTo("zip"))).keys()].join(), /Mushrooms/);
   });
 
-  await context.test("a collection adds a grouping, opens on it in any browser, and compares it", async () => {
+  await context.test("a collection adds a grouping, opens a link on it, and compares it", async () => {
     await client.groupBy(t("groupBy.aspect.colour"));
     await page.reload();
     await client.waitForGrouping(t("groupBy.aspect.colour"));
@@ -78,5 +78,45 @@ pageTest("photos are grouped by colour and by typed names", () => server.url, RE
     await client.useSetting("compare.title");
     await eventually(async () => assert.match((await page.locator(".compare-sides option:checked").allTextContents()).join(),
       /^1\. My groups .*\d\. Colour /));
+  });
+
+  await context.test("a grouping and a stop belong to the address, and leave another browser alone", async () => {
+    const [subject, colour] = ["subject", "colour"].map((aspect) => t(`groupBy.aspect.${aspect}`));
+    await client.openTab("groups");
+    await client.groupBy(subject);
+    await client.waitForCards(4);
+    const other = new Client(await openPage(page.url(), { tolerate: /status of 412/ })); // A new grouping raises the revision.
+    await other.waitForCards(4);
+    await client.setLevel(0);
+    await client.waitForCards(1);
+    const coarse = page.url();
+    await client.groupBy(colour);
+    await other.rename((await other.groups())[0].key, "Seen at every stop");
+    await other.page.reload();
+    await other.wall.getByText("Seen at every stop").waitFor();
+    await other.waitForCards(4);
+
+    await page.goBack();
+    await client.waitForCards(1);
+    await client.openTab("albums");
+    await page.reload();
+    await client.openTab("groups");
+    await client.waitForCards(1);
+    assert.equal(page.url(), coarse);
+    await client.button("wall.suggestedBack").click();
+    await client.wall.getByText("Seen at every stop").waitFor();
+    await other.page.goto(coarse);
+    await other.waitForCards(1);
+
+    const earlier = t("mine.earlier", { number: 1 });
+    await client.groupBy(earlier);
+    await client.groupBy(t("mine.short"));
+    await assertSizes({ Kitchen: 5, Mushrooms: 5 });
+    await other.groupBy(t("mine.short"));
+    await client.button("mine.again").click();
+    await type("Kitchen, Mushrooms, Balloons");
+    await other.wall.getByText("Balloons").waitFor();
+    await other.waitForGrouping(t("mine.short"));
+    await other.page.finish();
   });
 });

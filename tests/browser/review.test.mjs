@@ -231,8 +231,8 @@ pageTest("My groups start from folders or names, keep what is confirmed, and ope
     await other.getByLabel(t("mine.names")).fill("balloon, candle, mug");
     await other.keyboard.press("Enter");
     await eventually(async () => {
-      const { chosen_grouping: grouping } = await ask(`collections/${id}`);
-      assert.notEqual(grouping, 2);
+      const [, grouping] = /grouping=(\d+)/.exec(other.url());
+      assert.notEqual(grouping, "2");
       const { classes } = await ask(`collections/${id}/review?grouping=${grouping}`);
       assert.equal(classes.find(({ name }) => name === "clock")?.confirmed, 1);
     });

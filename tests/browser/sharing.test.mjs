@@ -78,7 +78,7 @@ pageTest("the role decides what the page offers", () => server.url, { tolerate: 
     await client.inSettings(async (settings) =>
       assert.deepEqual(await settings.locator(".own-settings button:visible").allTextContents(), [t("compare.title")]));
 
-    const home = page.url();
+    const [home] = page.url().split("?");
     await page.goto(`${home}/timeline`);
     await shown.locator(".photo").first().click({ modifiers: ["Control"] });
     await shown.locator("ic-selection-bar [data-action]").first().waitFor();

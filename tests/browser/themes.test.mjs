@@ -166,7 +166,7 @@ pageTest("a theme stands above its groups, and its former address leads there", 
   };
   await follow(`${server.url}#`);
   await client.keep();
-  await follow(`${page.url()}?`);
+  await follow(`${page.url().split("?")[0]}?`);
 });
 
 pageTest("single photos name their theme, and rows show all groups theme by theme", () => server.url, {}, async (page, width) => {

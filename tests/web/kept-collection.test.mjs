@@ -20,6 +20,8 @@ class SmallServer {
   revision = 1;
   groups = [{ id: 0, name: "cats", members: [1, 2, 3] }, { id: 4, name: "dogs", members: [4, 5] }];
   granularity = "0.3";
+  stops = []; // groupings that the slider has made
+  groupsAt = () => this.groups;
   theme = null;
   decisions = [];
   asked = [];
@@ -45,10 +47,17 @@ class SmallServer {
     return { revision: ++this.revision };
   }
 
+  addStop({ settings }) {
+    this.stops.push({ id: this.stops.length + 2, settings });
+    return { id: this.stops.at(-1).id, job: { id: "j", state: "done" } };
+  }
+
   read(path) {
     if (path.includes("/groups")) {
-      return { total: this.groups.length, next: null, ungrouped: [6],
-        groups: this.groups.map(({ id, name, named, members }) => ({ id, members, cover: members[0],
+      const stop = this.stops.find(({ id }) => path.includes(`grouping=${id}`));
+      const groups = stop ? this.groupsAt(stop.settings.granularity) : this.groups;
+      return { total: groups.length, next: null, ungrouped: [6],
+        groups: groups.map(({ id, name, named, members }) => ({ id, members, cover: members[0],
           name: named ?? name, named_by_user: Boolean(named), theme: this.theme, hidden: false, pinned: false })) };
     }
     if (path.includes("/ungrouped")) {
@@ -64,14 +73,14 @@ class SmallServer {
     }
     return path.endsWith("/decisions") ? { decisions: this.decisions }
       : { id: "c", name: "Pets", folder: null, images: 7,
-        groupings: [{ id: 1, settings: { granularity: this.granularity }, reason: "So it is." }] };
+        groupings: [{ id: 1, settings: { granularity: this.granularity }, reason: "So it is." }, ...this.stops] };
   }
 
   async fetch(path, { method, headers, body }) {
     this.asked.push(`${method} ${path}`);
     const isStale = ![undefined, "*", this.etag].includes(headers["if-match"]);
     const json = isStale ? { status: 412, detail: "Changed." }
-      : path.endsWith("/undo") ? this.undo() : method === "POST" ? this.decide(JSON.parse(body)) : this.read(path);
+      : path.endsWith("/groupings") ? this.addStop(JSON.parse(body)) : path.endsWith("/undo") ? this.undo() : method === "POST" ? this.decide(JSON.parse(body)) : this.read(path);
     return new Response(JSON.stringify(json), { status: isStale ? 412 : 200,
       headers: { etag: this.etag } });
   }
@@ -211,18 +220,26 @@ test("who comes late hears of it, sees the newest groups, and can decide anew", 
 test("a finer stop that yields fewer groups is given up, and the slider ends before it", async () => {
   const { collection } = await open();
   const counts = { 0.45: 3, 0.6: 1, 0.8: 0 };
-  const tried = [];
-  collection.regroup = async ({ granularity }) => {
-    tried.push(granularity);
-    server.granularity = granularity;
-    server.groups = Array.from({ length: counts[granularity] }, (_, id) => ({ id, name: "", members: [id + 1] }));
-    await collection.follow({ id: "j", state: "done" }, "level");
-  };
+  server.groupsAt = (granularity) => Array.from({ length: counts[granularity] }, (_, id) => ({ id, name: "", members: [id + 1] }));
   await collection.cutAt(collection.finestLevelIndex);
-  assert.deepEqual(tried, ["0.8", "0.6", "0.45"]);
+  assert.deepEqual(server.stops.map(({ settings }) => settings.granularity), ["0.8", "0.6", "0.45"]);
   assert.equal(collection.clusters.length, 3);
   assert.equal(collection.levels[collection.levelIndex], 0.45);
   assert.equal(collection.finestLevelIndex, collection.levelIndex);
+});
+
+test("the slider makes each stop once, and changes no grouping that others may show", async () => {
+  const { collection } = await open();
+  const start = collection.levelIndex;
+  for (const [level, stop] of [[0, "-1"], [start, null], [0, "-1"]]) {
+    await collection.cutAt(level);
+    assert.deepEqual(collection.groupingValues, { grouping: "1", stop });
+  }
+  assert.deepEqual(server.asked.filter((request) => !request.startsWith("GET")), ["POST v1/collections/c/groupings"]);
+  const other = await KeptCollection.open("c");
+  assert.equal(other.levelIndex, start);
+  await other.showAt(collection.groupingValues);
+  assert.equal(other.grouping.id, collection.grouping.id);
 });
 
 test("a job that waits does not displace the progress of the one that runs", async () => {

@@ -30,12 +30,11 @@ static enum ica_status set_option(const char *name, const char *value,
     if (strcmp(name, SLIDER) == 0) {
         return ICA_OK;
     }
-    if (strcmp(name, ICA_CLASSES_FROM) == 0) {
+    if (strcmp(name, ICA_CLASSES_FROM) == 0 || strcmp(name, ICA_STOP_OF) == 0) {
         return *value > '0' && !value[strspn(value, "0123456789")]
                    ? ICA_OK
                    : ica_error_set(err, ICA_EINVALID,
-                                   "The option \"" ICA_CLASSES_FROM
-                                   "\" takes the id of a grouping.");
+                                   "The option \"%s\" takes the id of a grouping.", name);
     }
     if (strcmp(name, EMBEDDINGS) == 0) {
         return *value && strlen(value) < ICA_MAX_MODEL_NAME

@@ -227,6 +227,10 @@ bool ica_grouping_is_by_event(const char *settings);
 /* The grouping whose groups the settings take as their classes; 0 if there is none. */
 int64_t ica_grouping_classes_from(const char *settings);
 
+/* The setting of a grouping that the page's slider has made: the id of the grouping that it shows
+ * at another granularity. */
+#define ICA_STOP_OF "stop_of"
+
 #define ICA_DRAFT           "draft"
 #define ICA_DRAFT_OF_LABELS (-1)
 

@@ -8,7 +8,7 @@ import { criterionOf, isByCategory, isOwn, withCriterion } from "./criterion.js"
 import { KeptContents } from "./kept-contents.js";
 import { readState } from "./kept-reading.js";
 import { actionOf, albumActionOf, lastDone, nextToRedo } from "./kept-state.js";
-import { stopsOf } from "./slider-stops.js";
+import { granularityOf, groupingAtStop, settingsAtStop, stopsOf } from "./slider-stops.js";
 import { inGroup, namedGroupDecisions, renameAction } from "./themes.js";
 
 /**
@@ -36,7 +36,7 @@ class CollectionEvent extends Event {
 
 /**
  * Events: "change" (groups), "images" (details loaded), "job" and "background" (progress), "trouble"
- * (an edit failed; `detail` is the error), "grouping" (another one is shown).
+ * (an edit failed; `detail` is the error), "choice" (the user has asked for another grouping), "grouping" (another one is shown).
  */
 export class KeptCollection extends KeptContents {
   /** @type {api.Job|null} the current or last job */
@@ -52,6 +52,10 @@ export class KeptCollection extends KeptContents {
   /** @type {number|null} the slider's stop while its groups are pending */
   #level = null;
   #timer = 0;
+  /** @type {number|null} the id of the stop's grouping, which is shown once it has its groups */
+  #awaited = null;
+  /** @type {Map<string, number>} the grouping that was shown last for each criterion, so that the slider stays where it was */
+  #lastShown = new Map();
   /** @type {{scope: string, index: number}|null} finer stops gave fewer groups */
   #finest = null;
   #isDeleted = false;
@@ -361,10 +365,15 @@ export class KeptCollection extends KeptContents {
 
   async #read(grouping = this.grouping.id, boxes = new Map()) {
     const { records, ...state } = await readState(this.id, grouping, { showsHidden: this.showsHidden, boxes });
-    const [before, criterion] = [this.grouping.id, criterionOf(this.grouping.settings)];
+    const successor = grouping === this.grouping.id && this.#successorIn(state.collection.groupings);
+    if (successor) {
+      await this.#read(successor.id);
+      return;
+    }
+    const [before, criterion] = [this.baseGrouping.id, criterionOf(this.grouping.settings)];
     this.images.learn([...records, ...await api.imagesByNumber(this.id, this.#outdatedBy(state))]);
     this.state = state;
-    if (this.grouping.id !== before || criterionOf(this.grouping.settings) !== criterion) {
+    if (this.baseGrouping.id !== before || criterionOf(this.grouping.settings) !== criterion) {
       this.dispatchEvent(new Event("grouping"));
     }
   }
@@ -404,23 +413,31 @@ export class KeptCollection extends KeptContents {
 
   // ---- The grouping ----
 
+  // What is shown is this page's own affair. It may add groupings, but only `regroup` changes one that others see.
+
+  /** A pending move of the slider belongs to the previous grouping. */
+  #dropCut() {
+    clearTimeout(this.#timer);
+    this.#timer = 0;
+    this.#level = this.#awaited = null;
+  }
+
   /**
-   * Show the first grouping with that criterion; it is made on first use. Rejects if the server refuses it.
+   * Show a grouping with that criterion; it is made on first use. Rejects if the server refuses it.
    * @param {import("./criterion.js").Settings} wanted
-   * @param {{isChoice?: boolean}} [how] isChoice: every device opens on it from now on, if this user may edit
    */
-  async showBy(wanted, { isChoice = true } = {}) {
-    clearTimeout(this.#timer); // A pending slider move belongs to the previous grouping.
-    this.#level = null;
+  async showBy(wanted) {
+    this.#dropCut();
+    this.#lastShown.set(criterionOf(this.grouping.settings), this.grouping.id);
     try {
       const { id, job } = await this.#enqueue(async () => {
-        const { groupings } = await api.collection(this.id);
-        const existing = groupings.find((one) => criterionOf(one.settings) === criterionOf(wanted));
-        const found = existing ? { id: existing.id, job: null }
-          : await api.createGrouping(this.id, { settings: withCriterion(this.grouping.settings, wanted) });
-        await (isChoice && !this.isReadOnly && api.chooseGrouping(this.id, found.id));
-        return found;
+        const criterion = criterionOf(wanted);
+        const matches = (await api.collection(this.id)).groupings.filter((one) => criterionOf(one.settings) === criterion);
+        const existing = matches.find((one) => one.id === this.#lastShown.get(criterion)) ?? matches[0];
+        return existing ? { id: existing.id, job: null }
+          : api.createGrouping(this.id, { settings: withCriterion(this.grouping.settings, wanted) });
       });
+      this.dispatchEvent(new Event("choice"));
       if (job) {
         this.#noteJob(job);
       }
@@ -432,6 +449,34 @@ export class KeptCollection extends KeptContents {
       }
       this.#reportError(error);
     }
+  }
+
+  /**
+   * Show what an address names, as far as it exists or this user may make it. A stop that has yet to be made follows later.
+   * @param {{grouping: string, stop?: string|null}} values
+   */
+  async showAt({ grouping, stop = null }) {
+    this.#dropCut();
+    const isMissing = await this.#enqueue(async () => {
+      const { groupings } = await api.collection(this.id);
+      const base = groupings.find(({ id }) => String(id) === grouping);
+      const found = base && (stop === null ? base : groupingAtStop(groupings, base, Number(stop)));
+      const [before, { id }] = [this.baseGrouping.id, found ?? base ?? this.grouping];
+      if (id !== this.grouping.id) {
+        await this.#read(id);
+        this.baseGrouping.id === before && this.dispatchEvent(new Event("grouping")); // `#read` tells of no other stop.
+      }
+      return base && !found;
+    });
+    if (isMissing && !this.isReadOnly && this.levels.includes(Number(stop))) {
+      this.setLevel(this.levels.indexOf(Number(stop)));
+    }
+  }
+
+  /** The classes that have just replaced the user's own groups, if those are shown. @param {api.Grouping[]} groupings */
+  #successorIn(groupings) {
+    return isOwn(this.grouping.settings) && groupings.find(({ id, settings }) =>
+      settings.classes_from === String(this.grouping.id) && !this.groupings.some((known) => known.id === id));
   }
 
   /** The found groups that the user's own can start from: those that are shown, or else the subjects. */
@@ -446,7 +491,7 @@ export class KeptCollection extends KeptContents {
    * @param {{from: "found"|"names"|"folders", names?: string}} start
    */
   async startMine({ from, names = "" }) {
-    const { id } = this.mine ?? this.grouping;
+    const { id } = isOwn(this.grouping.settings) ? this.grouping : this.mine ?? this.grouping;
     const byNames = from === "names"
       && await api.createGrouping(this.id, { settings: withCriterion(this.grouping.settings, { into: names }) });
     try {
@@ -489,7 +534,7 @@ export class KeptCollection extends KeptContents {
 
   /** A key for everything that affects the number of groups at a stop. */
   get #scope() {
-    return JSON.stringify([this.count, this.grouping.id, { ...this.grouping.settings, granularity: "" }]);
+    return JSON.stringify([this.count, this.baseGrouping.id, this.baseGrouping.settings]);
   }
 
   /** Whether the slider's middle cuts events into days. */
@@ -502,7 +547,11 @@ export class KeptCollection extends KeptContents {
   }
 
   get #storedLevel() {
-    const granularity = Number(this.grouping?.settings.granularity ?? 0);
+    return this.#levelNearest(granularityOf(this.grouping));
+  }
+
+  /** @param {number} granularity */
+  #levelNearest(granularity) {
     const distance = (/** @type {number} */ value) => Math.abs(value - granularity);
     return this.levels.reduce((best, value, index) =>
       (distance(value) < distance(this.levels[best]) ? index : best), 0);
@@ -510,21 +559,22 @@ export class KeptCollection extends KeptContents {
 
   /** Coarser or finer groups; the server makes them when the slider rests. @param {number} index */
   setLevel(index) {
+    this.#dropCut();
     this.#level = index;
-    clearTimeout(this.#timer);
     this.#timer = Number(setTimeout(() => this.cutAt(index), DEBOUNCE_MS));
     this.dispatchEvent(new Event("level"));
   }
 
   /**
-   * Regroup for a stop of the slider. Near the fine end, groups fall apart into ungrouped images, and only
+   * Show a stop of the slider. Near the fine end, groups fall apart into ungrouped images, and only
    * the result shows where: a finer stop that has fewer groups is given up for the one before it.
    * @param {number} index
    */
   async cutAt(index) {
     const [from, before, timer] = [this.#storedLevel, this.state.groups.length, this.#timer];
+    const own = granularityOf(this.baseGrouping); // It may lie between two stops.
     for (let level = index; ; level--) {
-      await this.regroup({ ...this.grouping.settings, granularity: String(this.levels[level]) });
+      await this.#showStop(level === this.#levelNearest(own) ? own : this.levels[level], timer);
       const hasMovedOn = timer !== this.#timer || this.#storedLevel !== level;
       if (hasMovedOn || level <= Math.max(from, this.chosenLevelIndex) || this.state.groups.length >= before) {
         return;
@@ -536,22 +586,54 @@ export class KeptCollection extends KeptContents {
   }
 
   /**
-   * Regroup all images, keeping the user's decisions.
+   * Each stop is a grouping of its own, made on first use. It shares the decisions of the one that it is a stop of.
+   * @param {number} granularity
+   * @param {number} timer of the move that asks for it; a later move overrules it
+   */
+  async #showStop(granularity, timer) {
+    const baseId = this.baseGrouping.id;
+    try {
+      const { id, job } = await this.#enqueue(async () => {
+        const { groupings } = await api.collection(this.id);
+        const base = groupings.find((one) => one.id === baseId) ?? this.baseGrouping;
+        const [found, settings] = [groupingAtStop(groupings, base, granularity), settingsAtStop(base, granularity)];
+        const isCurrent = found === base || Object.keys({ ...found?.settings, ...settings }).every((name) => found?.settings[name] === settings[name]);
+        return !found ? api.createGrouping(this.id, { name: `stop ${granularity} of ${base.id}`, settings })
+          : isCurrent && !found.due ? { id: found.id, job: null }
+            : api.changeGrouping(this.id, api.ANY_REVISION, found.id, isCurrent ? {} : { settings });
+      });
+      if (timer === this.#timer) {
+        this.#awaited = id;
+        await (job ? this.follow(job) : this.#enqueue(() => this.#showWork("grown")));
+      }
+    } catch (error) {
+      this.#reportError(error);
+    }
+    if (timer === this.#timer && this.isCutting) { // It has failed.
+      this.#level = this.#awaited = null;
+      this.dispatchEvent(new Event("level"));
+    }
+  }
+
+  /**
+   * Regroup all images for everybody, keeping the user's decisions.
    * @param {Record<string, string>} settings the complete settings
    * @param {api.Job|null} [replaced] a job to cancel
    */
   async regroup(settings, replaced) {
+    const { id } = this.baseGrouping;
+    this.#dropCut();
     try {
       const { job } = await this.#enqueue(async () => {
         const revision = replaced ? api.ANY_REVISION : (await api.collection(this.id)).revision;
-        return api.changeGrouping(this.id, revision, this.grouping.id, { settings });
+        return api.changeGrouping(this.id, revision, id,
+          { settings: Object.fromEntries(Object.entries(settings).filter(([name]) => name !== "stop_of")) });
       });
+      this.#awaited = id === this.grouping.id ? null : id;
       await (replaced && replaced.id !== job.id && api.cancelJob(replaced.id));
       await this.follow(job, "level");
     } catch (error) {
-      this.#level = null;
       this.#reportError(error);
-      this.dispatchEvent(new Event("level"));
     }
   }
 
@@ -608,7 +690,7 @@ export class KeptCollection extends KeptContents {
   /** Groups are stored before their better names, and are shown at once. @param {string} kind */
   async #showInterim(kind) {
     const { revision, groupings } = await api.collection(this.id);
-    if (revision !== this.revision && !groupings.find(({ id }) => id === this.grouping.id)?.due) {
+    if (revision !== this.revision && !groupings.find(({ id }) => id === (this.#awaited ?? this.grouping.id))?.due) {
       await this.#showWork(kind);
     }
   }
@@ -616,12 +698,13 @@ export class KeptCollection extends KeptContents {
   /** Load a job's result. @param {string} kind */
   async #showWork(kind) {
     const before = this.#shape;
-    await this.#read();
-    const isCut = kind === "level" && this.isCutting;
-    if (isCut) {
-      this.#level = null;
+    const cut = this.#awaited !== null
+      && (await api.collection(this.id)).groupings.find(({ id, due }) => id === this.#awaited && !due);
+    await this.#read(cut ? cut.id : this.grouping.id);
+    if (cut && cut.id === this.#awaited) {
+      this.#level = this.#awaited = null;
     }
-    this.dispatchEvent(new CollectionEvent(isCut || this.#shape !== before ? kind : "names"));
+    this.dispatchEvent(new CollectionEvent(cut ? "level" : this.#shape !== before ? kind : "names"));
   }
 
   // ---- Other clients ----

@@ -129,14 +129,26 @@ export class KeptContents extends EventTarget {
     return Boolean(this.grouping.settings.classes_from);
   }
 
-  /** The user's own grouping: the one that is shown, or else the newest. */
+  /** The user's own grouping, whichever is shown: the newest classes, or else the newest list of names. */
   get mine() {
-    return [...this.groupings, this.grouping].filter(({ settings }) => isOwn(settings)).at(-1);
+    const own = this.groupings.filter(({ settings }) => isOwn(settings));
+    return own.filter(({ settings }) => settings.classes_from).at(-1) ?? own.at(-1);
   }
 
-  /** Whether anyone has said which grouping to show. */
-  get hasChosen() {
-    return Boolean(this.#state.collection.chosen_grouping);
+  /** The grouping whose slider leads to the one that is shown. */
+  get baseGrouping() {
+    return this.groupings.find(({ id }) => String(id) === this.grouping.settings.stop_of) ?? this.grouping;
+  }
+
+  /** What the address says of the groups that are shown. */
+  get groupingValues() {
+    const { id } = this.baseGrouping;
+    return { grouping: String(id), stop: id === this.grouping.id ? null : this.grouping.settings.granularity };
+  }
+
+  /** The id of the grouping that "Keep" or an API client has set the collection to open on, or null. */
+  get chosenGrouping() {
+    return this.#state.collection.chosen_grouping ?? null;
   }
 
   /** Whether the groups learn, and this user may see their questions and classifier. */

@@ -1,8 +1,11 @@
-// The stops of a collection's slider, each of which is a `granularity` of its grouping. Pure.
+// The stops of a collection's slider, each of which is its grouping with another `granularity`. Pure.
 
 import { isByCategory } from "./criterion.js";
 
-/** @typedef {import("./criterion.js").Settings} Settings */
+/**
+ * @typedef {import("./criterion.js").Settings} Settings
+ * @typedef {import("../api/collections.js").Grouping} Grouping
+ */
 
 /** -1 gives one group; 1 would give none. */
 const GRANULARITIES = [-1, -0.8, -0.6, -0.45, -0.3, -0.15, 0, 0.15, 0.3, 0.45, 0.6, 0.8];
@@ -18,6 +21,19 @@ export function stopsOf(settings, count) {
   return isByCategory(settings) ? [0] : settings.strategy === "events" ? EVENT_GRANULARITIES
     : savedCount === count && saved.includes(0) ? saved : GRANULARITIES;
 }
+
+/** @param {Grouping} grouping */
+export const granularityOf = ({ settings }) => Number(settings.granularity ?? 0);
+
+/** @type {(base: Grouping, granularity: number) => Settings} */
+export const settingsAtStop = ({ id, settings }, granularity) => ({ ...settings, granularity: String(granularity), stop_of: String(id) });
+
+/**
+ * The grouping that shows `base` at a stop, if it has been made.
+ * @type {(groupings: Grouping[], base: Grouping, granularity: number) => Grouping|undefined}
+ */
+export const groupingAtStop = (groupings, base, granularity) =>
+  [base, ...groupings.filter(({ settings }) => settings.stop_of === String(base.id))].find((one) => granularityOf(one) === granularity);
 
 /**
  * The settings that give a collection the slider of a one-off result.

@@ -35,6 +35,9 @@ const pathInAddress = () => /^#(\/[^?]*)/.exec(location.hash)?.[1] ?? "";
 
 export const addressValues = () => new URLSearchParams(location.hash.slice(1 + pathInAddress().length));
 
+/** The values that are the view's own. */
+export const viewValues = () => Object.fromEntries([...addressValues()].filter(([name]) => !GROUPING_VALUES.includes(name)));
+
 /** @param {string} path @param {Values} values */
 function write(path, values) {
   const query = new URLSearchParams(Object.entries(values).flatMap(([name, value]) => (value === null || value === undefined ? [] : [[name, String(value)]])));

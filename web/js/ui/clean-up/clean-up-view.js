@@ -11,6 +11,7 @@ import { button, element } from "../element.js";
 import { icon } from "../icons.js";
 import { say } from "../live.js";
 import { showFailure } from "../notice-list.js";
+import { addressValues, keptPlace, noteInAddress } from "../route.js";
 import { listenForKeys } from "../shortcuts.js";
 import { undoText } from "../undo-bar.js";
 import { askAcceptAll } from "./accept-dialog.js";
@@ -26,6 +27,8 @@ import { keyCap } from "./shot-cards.js";
 const SHOWN_BY_BROWSERS = new Set(["jpeg", "png", "webp", "gif", "avif", "bmp"]);
 const OWN_KINDS = ["cull", "fine", "distinct", "keep"]; // decisions that this view can undo
 
+const sectionInAddress = () => SECTIONS.find((one) => one === addressValues().get("section")) ?? "duplicates";
+
 export class CleanUpView extends CollectionView {
   /** @type {Record<Section, Question[]>} */
   #items = { duplicates: [], bursts: [], bad_shots: [] };
@@ -38,7 +41,7 @@ export class CleanUpView extends CollectionView {
   /** @type {Promise<boolean|undefined>} true once the image records are loaded */
   #recordsLoaded = Promise.resolve(false);
   /** @type {Section} */
-  #section = SECTIONS.find((one) => location.hash.endsWith(`section=${one}`)) ?? "duplicates";
+  #section = sectionInAddress();
   #index = 0;
   /** Keys may come faster than the server answers. */
   #isDeciding = false;
@@ -68,6 +71,7 @@ export class CleanUpView extends CollectionView {
 
   connectedCallback() {
     super.connectedCallback();
+    addEventListener("hashchange", () => keptPlace()?.view === "clean-up" && this.#open(sectionInAddress()), { signal: this.life });
     listenForKeys({ ...this.#panel.keys, a: () => this.#acceptAll(), f: () => this.#showFreeSpace(),
       u: () => this.#undo(), "Ctrl+z": () => this.#undo(),
       s: () => this.#open(SECTIONS[(SECTIONS.indexOf(this.#section) + 1) % SECTIONS.length]) }, this.life);
@@ -131,6 +135,9 @@ export class CleanUpView extends CollectionView {
     const hadFocus = [this.#queues.node, this.#tools].some((part) => part.contains(document.activeElement));
     const undo = this.#canUndo ? undoText({ kind: lastDone(this.#decisions)?.kind }) : t("edit.undo");
     this.#queues.draw(countSections(Object.values(this.#items).flat()), this.#section);
+    if (keptPlace()?.view === "clean-up") { // A late answer may find another view in the address.
+      noteInAddress({ section: this.#section });
+    }
     this.#drawDone();
     this.#tools.replaceChildren(
       button("button small edits", [icon("undo", 18), t("edit.undo"), keyCap("U")], () => this.#undo(),

@@ -7,7 +7,6 @@ import { formatNumber, plural, t } from "../../i18n.js";
 import { sidecarOf } from "../../images/companions.js";
 import { sortOut } from "../../images/files.js";
 import { reasonOf } from "../../reason.js";
-import { areSnapshots } from "../../insight/dates.js";
 import { keep, kept, LAST_COLLECTION } from "../../insight/kept.js";
 import { isRunning } from "../../insight/refinement.js";
 import { hasFailure, reportFailure } from "../notice-list.js";
@@ -23,9 +22,10 @@ import { say } from "../live.js";
 import { MANY_IMAGES } from "../progress-plan.js";
 import { renameInPlace } from "../rename-field.js";
 import { Results } from "../results-view.js";
-import { keptPlace } from "../route.js";
+import { addressValues, keptPlace } from "../route.js";
 import { openSettings, setting, settingsSection } from "../settings.js";
 import { siglipOffer } from "../siglip-offer.js";
+import { GroupingAddress } from "./grouping-address.js";
 import { JobProgress } from "./job-progress.js";
 import { LibraryBar, settingsButton } from "./library-bar.js";
 import { SearchField, suggestAlbums, suggestGroups, suggestPlacesAndDates } from "./search-field.js";
@@ -79,31 +79,8 @@ function groupByDefaultModel(collection) {
   return collection.regroup(Object.fromEntries(others));
 }
 
-/** @param {api.Grouping} grouping */
-const isByEvent = ({ settings }) => settings.strategy === "events";
-
-/** Whether neither the address nor a user says what to show. @param {KeptCollection} collection */
-const isUndecided = ({ address, hasChosen }) => location.hash === `#${address}` && !hasChosen;
-
-/** @param {KeptCollection} collection */
-const awaitsGroups = ({ count, grouping }) => count === 0 || grouping.due;
-
-/**
- * Point the address to the events of a library of dated snapshots, unless anyone has asked for something else.
- * @param {KeptCollection} collection
- * @returns {Promise<boolean>} whether it did
- */
-async function turnToEvents(collection) {
-  const { id, address, grouping: { settings: { strategy = "auto" } }, groupings, byCategory, isReadOnly } = collection;
-  const turns = isUndecided(collection) && !awaitsGroups(collection) && strategy === "auto" && !byCategory
-    && (!isReadOnly || groupings.some(isByEvent))
-    && await api.timeline(id, { members: 0 }).then(areSnapshots, () => false)
-    && isUndecided(collection); // The user may have gone elsewhere meanwhile.
-  if (turns) {
-    history.replaceState(history.state, "", `#${address}/events`);
-  }
-  return turns;
-}
+/** Whether the address leads to no particular place of the wall. */
+const isAtWall = () => !["group", "image", "theme"].some((name) => addressValues().has(name));
 
 /** Sends "gone" when the collection is deleted or missing. */
 export class CollectionPage extends HTMLElement {
@@ -111,6 +88,10 @@ export class CollectionPage extends HTMLElement {
   #collection = null;
   /** @type {string|null} */
   #view = null;
+  /** @type {string|null} it becomes `#view` once the grouping of the address is loaded */
+  #builtView = null;
+  /** @type {GroupingAddress|null} */
+  #address = null;
   #lifetime = new AbortController(); // aborted when the collection closes
   #viewLifetime = new AbortController();
   #bar = new LibraryBar(new SearchField((words) => this.#search(words), () => (this.#collection
@@ -156,18 +137,15 @@ export class CollectionPage extends HTMLElement {
     const life = this.#lifetime;
     this.#work.show(t("kept.opening"));
     try {
-      const collection = await KeptCollection.open(id, { signal: life.signal });
-      const first = await turnToEvents(collection) ? "events" : view;
+      const collection = await KeptCollection.open(id, { grouping: GroupingAddress.firstGrouping(id), signal: life.signal });
       life.signal.throwIfAborted();
       this.#collection = collection;
+      this.#address = new GroupingAddress(collection, life.signal, () => this.#drawViews());
       this.#notices.remove();
       this.#listen(collection, life.signal);
       keep(LAST_COLLECTION, "", id);
-      if (isUndecided(collection) && awaitsGroups(collection) && !collection.byEvent) {
-        this.#decideAfterImport(collection, life.signal);
-      }
       this.#write();
-      await this.#showView(first);
+      await this.#showView(keptPlace()?.view ?? view);
       if (!this.contains(document.activeElement)) {
         this.#bar.title.focus({ preventScroll: true });
       }
@@ -180,24 +158,11 @@ export class CollectionPage extends HTMLElement {
     }
   }
 
-  /**
-   * The dates are known only after the import, which may come in batches. A user who is at work is left alone.
-   * @param {KeptCollection} collection @param {AbortSignal} signal
-   */
-  #decideAfterImport(collection, signal) {
-    collection.addEventListener("change", async (event) => {
-      const isAtWork = collection.canUndo || collection.selected.keys.length > 0;
-      if (/** @type {CustomEvent} */ (event).detail.kind === "grown" && !isAtWork && await turnToEvents(collection)) {
-        this.#showView("events");
-      }
-    }, { signal });
-  }
-
   close() {
     this.#lifetime.abort();
     this.#lifetime = new AbortController();
     this.#viewLifetime.abort();
-    this.#collection = this.#view = null;
+    this.#collection = this.#view = this.#builtView = this.#address = null;
     this.#isHurried = false;
     this.classList.remove("read-only");
     this.#bar.search.input.value = "";
@@ -221,7 +186,6 @@ export class CollectionPage extends HTMLElement {
       }
     }, { signal });
     collection.addEventListener("background", () => this.#drawWork(), { signal });
-    collection.addEventListener("grouping", () => this.#noteGrouping(collection), { signal });
     collection.addEventListener("level", () => this.#drawWork(), { signal });
     collection.addEventListener("trouble", (event) => this.#showError(/** @type {CustomEvent} */ (event).detail,
       collection.job?.state === "failed" && !collection.isReadOnly ? () => this.#update() : undefined), { signal });
@@ -229,7 +193,7 @@ export class CollectionPage extends HTMLElement {
     addEventListener("scroll", () => {
       clearTimeout(timer);
       timer = Number(setTimeout(() => {
-        if (!signal.aborted && this.#view === "" && !location.hash.includes("?")) {
+        if (!signal.aborted && this.#view === "" && isAtWall()) {
           keep(SCROLL, collection.id, scrollY);
         }
       }, SCROLL_MS));
@@ -267,15 +231,14 @@ export class CollectionPage extends HTMLElement {
     if (!collection) {
       return;
     }
-    const before = this.#view;
     this.#view = view;
     this.#drawViews();
-    if (view === "") {
-      await this.#followAddress(collection);
-    }
-    if (view === before || view !== this.#view) {
+    await this.#try(async () => this.#address?.follow());
+    const before = this.#builtView;
+    if (view === before || view !== this.#view || collection !== this.#collection) {
       return;
     }
+    this.#builtView = view;
     if (before === "search") {
       this.#bar.search.input.value = "";
     }
@@ -290,42 +253,19 @@ export class CollectionPage extends HTMLElement {
     this.#body.replaceChildren(show(collection, signal, this.#bar.search.input));
     scrollTo(0, 0);
     this.#drawWork();
-    if (view === "" && !location.hash.includes("?")) {
+    if (view === "" && isAtWall()) {
       const top = kept(SCROLL, collection.id, 0);
       requestAnimationFrame(() => requestAnimationFrame(() => scrollTo(0, top))); // after layout
     }
   }
 
-  /** A link may lead to the events, or to a group of another grouping than the chosen one. @param {KeptCollection} collection */
-  async #followAddress(collection) {
-    const place = new URLSearchParams(location.hash.split("?")[1]);
-    const group = place.get("group") ?? "";
-    const isGroup = /^\d+$/.test(group);
-    if (keptPlace()?.view === "events" && !collection.byEvent) {
-      const showing = this.#try(() => collection.showBy({ strategy: "events" }, { isChoice: !collection.hasChosen }));
-      await Promise.race([showing, new Promise((resolve) => { collection.addEventListener("grouping", resolve, { once: true }); })]);
-    } else if (place.has("theme") ? !collection.hasThemes : isGroup && collection.byEvent && keptPlace()?.view === "") {
-      await this.#try(() => collection.showBy({}, { isChoice: false }));
-    }
-    if (isGroup && !collection.cluster(group)) {
-      await this.#try(() => collection.showGroup(group));
-    }
-    this.#noteGrouping(collection);
-  }
-
-  /** Bring the address in line with the grouping that is shown. @param {KeptCollection} collection */
-  #noteGrouping({ byEvent, groupsAddress }) {
-    if (keptPlace()?.view === (byEvent ? "" : "events")) {
-      history.replaceState(history.state, "", location.hash.replace(/[^?]*/, `#${groupsAddress}`));
-    }
-    this.#drawViews();
-  }
-
   #drawViews() {
     const [view = "none", list = ""] = this.#view?.split("/") ?? [];
     const { address, groupsAddress, role } = this.#collection ?? {};
+    const query = this.#address?.query ?? "";
     this.#bar.draw(Object.hasOwn(LISTS, list) ? "photos" : TABS[view], address === undefined ? {}
-      : { photos: `${address}/timeline`, groups: groupsAddress, albums: `${address}/albums`, review: role !== "view" && `${address}/review` });
+      : { photos: `${address}/timeline${query}`, groups: groupsAddress + query, albums: `${address}/albums${query}`,
+        review: role !== "view" && `${address}/review${query}` });
   }
 
   /** @param {string} words */

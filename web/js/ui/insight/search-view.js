@@ -17,7 +17,7 @@ import { disclosure } from "../menu.js";
 import { chooseModel } from "../model-dialog.js";
 import { focusedIn } from "../photo-grid.js";
 import { FilterChips } from "./filter-chips.js";
-import { keptPlace } from "../route.js";
+import { addressWith, keptPlace, viewValues } from "../route.js";
 import { isEmpty, SearchFilters } from "./search-filters.js";
 import { selectIn } from "../selection.js";
 import { VirtualGrid } from "../virtual-grid.js";
@@ -188,8 +188,7 @@ export class SearchView extends CollectionView {
 
   /** The query is in the URL, so that reloads, bookmarks and links work. */
   async load() {
-    const { like: numbers = "", words = "", ...filters } = Object.fromEntries(
-      new URLSearchParams(location.hash.split("?")[1]));
+    const { like: numbers = "", words = "", ...filters } = viewValues();
     if (this.#address || !this.#field.value || !this.#field.matches(":focus")) { // Keep what was typed while the view loaded.
       this.#field.value = words;
     }
@@ -206,9 +205,7 @@ export class SearchView extends CollectionView {
   #keepAddress() {
     const like = this.#example && "images" in this.#example ? this.#example.images.join() : "";
     const values = { like, words: this.#words, ...this.#filters.values };
-    const query = new URLSearchParams(Object.entries(values).flatMap(([name, value]) =>
-      (value ? [[name, String(value)]] : [])));
-    history.replaceState(history.state, "", location.hash.split("?")[0] + (query.size ? `?${query}` : ""));
+    history.replaceState(history.state, "", addressWith(Object.fromEntries(Object.entries(values).filter(([, value]) => value))));
     this.#address = location.hash;
   }
 

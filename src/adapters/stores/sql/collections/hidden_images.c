@@ -35,12 +35,17 @@ static enum ica_status write_difference(const struct ica_database *database,
     return ica_cursor_close(&rows);
 }
 
+/* Moving the page's slider must hide no photo. So a group of one of its stops counts only if a user
+ * has hidden that very group, and not because it resembles one that is hidden at another stop. */
 /* clang-format off */
 #define IN_HIDDEN_GROUPS(dialect)                                                                  \
     "SELECT image FROM groups g"                                                                   \
     ICA_SQL_JOIN(dialect, "assignments", "a",                                                      \
                  "a.collection = ?1 AND a.grouping = g.grouping AND a.group_id = g.id")            \
-    " WHERE g.collection = ?1 AND is_hidden"
+    " WHERE g.collection = ?1 AND is_hidden AND ("                                                 \
+    "g.grouping NOT IN (SELECT id FROM groupings"                                                  \
+    " WHERE collection = ?1 AND settings LIKE '%" ICA_STOP_OF "=%')"                               \
+    " OR g.id IN (SELECT group_id FROM decisions WHERE collection = ?1 AND kind = 'hide'))"
 /* clang-format on */
 
 enum ica_status ica_hidden_images_update(const struct ica_database *database, const char *id,
