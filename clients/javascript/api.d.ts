@@ -757,6 +757,8 @@ export interface components {
             redoable: boolean;
             /** @description Whether it applies to the current first grouping. */
             holds: boolean;
+            /** @description Whether it is undone and redone with the decision before it, as one step. */
+            continues: boolean;
         };
         /** @description A named, ordered list of images. */
         Album: {
@@ -891,6 +893,11 @@ export interface components {
             into?: "new" | "none";
             /** @description `gather`: groups to merge in; `differ`: the other class. */
             groups?: number[];
+            /**
+             * @description Join the step of the last decision, so that one undo takes both back. That one must not be undone, and neither may be about people. Send a revision in `If-Match`, not `*`, so that you get 412 if somebody else's decision has come between.
+             * @default false
+             */
+            continues?: boolean;
             /**
              * @description In a grouping by category: whether to learn before replying. Send false with all but the last of several answers.
              * @default true

@@ -23,7 +23,7 @@
 -- lists hold 64-bit integers, and vectors 32-bit floats. Paths are blobs, as they may not be UTF-8.
 
 PRAGMA application_id = 0x49434143; -- "ICAC"
-PRAGMA user_version = 21;
+PRAGMA user_version = 22;
 
 ---- Collections and images ------------------------------------------------------------------------
 
@@ -251,6 +251,7 @@ CREATE TABLE decisions (
     tells_merges INTEGER NOT NULL DEFAULT 0, -- 0: from before format 19, so a merge may lack group_ids
     contents BLOB NOT NULL DEFAULT x'', -- in a choice between files: their hashes then, 60 bits each
     heirs BLOB NOT NULL DEFAULT x'', -- per image of a cull: who gets its place in albums after undo
+    continues INTEGER NOT NULL DEFAULT 0, -- 1: undone and redone with the decision before it
     PRIMARY KEY (collection, number)
 );
 CREATE INDEX decisions_by_state ON decisions (collection, is_undone, number);

@@ -80,7 +80,8 @@ struct ica_collection_change {
     int64_t removed_grouping;            /* 0: none */
     const struct ica_decision *decision; /* a new decision; clears the redo history */
     bool keeps_people_redo;              /* `decision` leaves the redo history about people alone */
-    int64_t toggled_decision; /* number of a decision to undo, or to redo if undone; 0: none */
+    /* The first decision of a step to undo, or to redo if it is undone; 0: none. */
+    int64_t toggled_decision;
     const struct ica_map_place *map; /* all 2D map positions, ascending by image; NULL: unchanged */
     size_t n_map;
     int64_t next_image; /* 0: unchanged */

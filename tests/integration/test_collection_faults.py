@@ -210,7 +210,7 @@ class Disks(FaultTest):
             collection = "/v1/collections/" + server.get("/v1/collections")["collections"][0]["id"]
             self.assertEqual(server.groups(collection)["Sea"], ("blue-0.png", "blue-1.png"))
             self.assertEqual(server.get(collection + "/images?name=red")["found"], 2)
-            n_decisions = 3 if version < 11 else 5 if version < 16 else 6 if version < 17 else 8  # later examples have more
+            n_decisions = 3 if version < 11 else 5 if version < 16 else 6 if version < 17 else 8 if version < 18 else 10  # later examples have more
             self.assertEqual(len(server.get(collection + "/decisions")["decisions"]), n_decisions)
 
     def test_read_only_in_format_6(self):
@@ -233,6 +233,9 @@ class Disks(FaultTest):
 
     def test_read_only_in_format_17(self):
         self.check_read_only_in_format(17)
+
+    def test_read_only_in_format_21(self):
+        self.check_read_only_in_format(21)
 
     def test_read_only_in_format_10(self):
         self.check_read_only_in_format(10)

@@ -72,6 +72,32 @@ class Collections(CollectionTest):
             self.assertEqual(server.request("GET", f"{shop}/images/1/preview").body[:2], b"\xff\xd8")
 
     @support.no_new_threads
+    def test_a_step_of_several_decisions(self):
+        with self.serve() as server:
+            shop = server.create("Shop", settings=TWO_GROUPS)
+            server.send(shop, photos(("red", 3), ("blue", 2)))
+            server.wait()
+            red, blue = server.group_of(shop, "red-0"), server.group_of(shop, "blue-0")
+
+            def turn(direction):
+                self.assertEqual(server.send_json("POST", f"{shop}/{direction}", etag=server.etag(shop)).status, 200)
+                return server.groups(shop), server.get(shop + "/images/1")["taken_at"]
+
+            self.assertEqual(server.decide(shop, kind="pin", group=red, continues=True).status, 400)
+            seen = server.decide(shop, kind="name", group=blue, text="Sea").headers["ETag"]
+            server.decide(shop, kind="name", group=red, text="Roses")
+            self.assertEqual(server.decide(shop, seen, kind="pin", group=blue, continues=True).status, 412)
+            server.decide(shop, kind="date", images=[1], text="1979-06-15 14:30", continues=True)
+            server.decide(shop, kind="gather", group=red, groups=[blue], continues=True)
+            server.decide(shop, kind="name", group=red, text="All")
+            self.assertEqual([one["continues"] for one in server.get(shop + "/decisions")["decisions"]],
+                             [False, False, True, True, False])
+            merged = ({"Roses": tuple(sorted(RED + BLUE))}, "1979-06-15T14:30:00")
+            self.assertEqual(turn("undo"), merged)
+            self.assertEqual(turn("undo"), ({"Sea": BLUE, RED: RED}, None))
+            self.assertEqual(server.decide(shop, kind="pin", group=red, continues=True).status, 400)
+            self.assertEqual(turn("redo"), merged)
+
     def test_sidecars(self):
         """An XMP file belongs to the image after it."""
         xmp = (pathlib.Path(__file__).resolve().parents[1] / "data/xmp/camera-raw.xmp").read_bytes()
@@ -282,6 +308,9 @@ class Collections(CollectionTest):
                          ("rename", "photos", blue, "Sea"), ("rename", "photos", red, "Anna's birthday"),
                          ("merge", "photos", red, blue), ("undo", "photos")):
                 self.command(*edit)
+            database = sqlite3.connect(self.store / "collections.db")
+            database.executescript("UPDATE decisions SET continues = 1 WHERE text LIKE 'Anna%'")
+            database.close()
             path, text = self.dump()
             path.write_text(text)
             shutil.rmtree(self.store)
@@ -308,6 +337,9 @@ class Collections(CollectionTest):
                     self.assertEqual(self.command("albums", "photos", "show", "Gift"), "blue-1.png\nred-0.png\n")
                 if version >= 18:
                     self.assert_recorded_classes()
+                if version >= 21:  # From format 22 on, the two names are one step.
+                    self.command("undo", "photos")
+                    self.assertEqual("Sea" in self.command("show", "photos"), version < 22)
                 shutil.rmtree(self.store)
 
 

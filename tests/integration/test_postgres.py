@@ -95,7 +95,7 @@ class Migrations(PostgresTest):
     def test_processes_may_start_together_on_an_empty_database(self):
         with concurrent.futures.ThreadPoolExecutor(4) as threads:
             list(threads.map(lambda _: self.command("list", *self.blobs), range(4)))
-        self.assertEqual(self.sql("SELECT format FROM ica_migrations"), [(str(number),) for number in range(1, 13)])
+        self.assertEqual(self.sql("SELECT format FROM ica_migrations"), [(str(number),) for number in range(1, 14)])
 
     def record_format(self):
         self.write(photos(("red", 2), ("blue", 2)))
@@ -109,6 +109,7 @@ class Migrations(PostgresTest):
                      ("set-theme", "photos", blue, "Water"), ("rename-theme", "photos", "Water", "Holidays"),
                      ("rename", "photos", blue, "Sea"), ("merge", "photos", blue, red), ("undo", "photos")):
             self.command(*edit, *self.blobs)
+        self.sql("UPDATE decisions SET continues = true WHERE text = 'Sea'")
         dump = subprocess.check_output([self.postgres.programs / "pg_dump", "--no-owner", "--exclude-table-data=blob_store",
                                         self.store], text=True)
         (version,), = self.sql("SELECT max(format) FROM ica_migrations")
@@ -134,6 +135,9 @@ class Migrations(PostgresTest):
                     self.assertEqual(self.command("albums", "photos", "show", "Gift", *self.blobs), "blue-1.png\nred-0.png\n")
                 if int(path.stem.split("-")[1]) >= 9:
                     self.assert_recorded_classes(*self.blobs)
+                if int(path.stem.split("-")[1]) >= 13:  # The last two names are one step.
+                    self.command("undo", "photos", *self.blobs)
+                    self.assertNotRegex(self.command("undo", "photos", *self.blobs), "Sea|Holidays")
 
     def test_no_superuser_is_needed(self):
         self.sql(f"CREATE USER plain PASSWORD '{SECRET}'; GRANT CREATE ON SCHEMA public TO plain")

@@ -160,8 +160,8 @@ enum ica_status ica_collections_remove_grouping(struct ica_collections *self, co
 /* ---- Decisions ------------------------------------------------------------------------------- */
 
 /* Record an edit as a decision, and clear the redo history. `*group`, which may be NULL, gets the
- * id of the affected group. Fails with ICA_EINVALID (incomplete edit), ICA_ENOTFOUND (collection,
- * grouping, group or image), ICA_ECONFLICT. */
+ * id of the affected group. Fails with ICA_EINVALID (incomplete edit, no step to continue),
+ * ICA_ENOTFOUND (collection, grouping, group or image), ICA_ECONFLICT. */
 enum ica_status ica_collections_edit(struct ica_collections *self, const char *id, int64_t revision,
                                      const struct ica_edit *edit, int64_t *group,
                                      struct ica_error *err) ICA_MUST_CHECK;
@@ -171,7 +171,8 @@ struct ica_undo {
     bool sees_people; /* else decisions about people are skipped */
 };
 
-/* Undo the last active decision, or redo the first undone one. Fails with ICA_EINVALID (there is
+/* Undo the last active step, or redo the first undone one. A step is a decision with those that
+ * continue it. Fails with ICA_EINVALID (there is
  * none), ICA_EWITHHELD (all were skipped), ICA_ENOTFOUND, ICA_ECONFLICT. */
 enum ica_status ica_collections_undo(struct ica_collections *self, const char *id, int64_t revision,
                                      struct ica_undo undo, struct ica_error *err) ICA_MUST_CHECK;

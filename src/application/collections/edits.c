@@ -392,6 +392,26 @@ static enum ica_status find_copies(struct ica_collections *self, const char *id,
     return status;
 }
 
+static enum ica_status note_open_step(void *context, const struct ica_decision *decision,
+                                      struct ica_error *err)
+{
+    (void)err;
+    *(bool *)context = !decision->is_undone && !ica_decision_is_about_people(decision->kind);
+    return ICA_OK;
+}
+
+/* Decisions about people stay steps of their own, because some callers' undo skips them. */
+static enum ica_status check_open_step(struct ica_collection_reader *reader, struct ica_error *err)
+{
+    bool is_open = false;
+    enum ica_status status = reader->ops->decisions(reader, note_open_step, &is_open, err);
+    return status || is_open
+               ? status
+               : ica_error_set(err, ICA_EINVALID,
+                               "There is no step to continue: the last decision is missing, "
+                               "undone or about people.");
+}
+
 static enum ica_status make_decision(struct ica_change_maker *base,
                                      struct ica_collection_queries *queries,
                                      struct ica_collection_change *change, struct ica_error *err)
@@ -418,6 +438,7 @@ static enum ica_status make_decision(struct ica_change_maker *base,
     builder->decision = (struct ica_decision){
         .number = history.last_decision + 1,
         .kind = edit->kind,
+        .continues = edit->continues,
         .scope = grouping.scope,
         .decided_s = (int64_t)time(NULL),
         .group = is_new      ? next_group
@@ -427,7 +448,8 @@ static enum ica_status make_decision(struct ica_change_maker *base,
         .text = edit->text ? edit->text : "",
         .theme = edit->theme,
     };
-    status = collect_images(builder, queries, err);
+    status = edit->continues ? check_open_step(&queries->reader, err) : ICA_OK;
+    status = status ? status : collect_images(builder, queries, err);
     status = status ? status : check_edit(builder, err);
     if (!status && edit->kind == ICA_DECISION_CULL) {
         status = sort_replacements(builder, err);
@@ -510,14 +532,14 @@ struct undo_search {
     bool has_skipped;
 };
 
-/* Undo takes the last candidate and redo the first. No other decision depends on those about
+/* Undo takes the last step and redo the first. No other decision depends on those about
  * people, so they can be skipped. */
 static enum ica_status consider(void *context, const struct ica_decision *decision,
                                 struct ica_error *err)
 {
     struct undo_search *search = context;
     (void)err;
-    if (decision->is_past || decision->is_undone != search->undo.redoes) {
+    if (decision->continues || decision->is_past || decision->is_undone != search->undo.redoes) {
         return ICA_OK;
     }
     if (ica_decision_is_about_people(decision->kind) && !search->undo.sees_people) {

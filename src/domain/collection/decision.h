@@ -59,6 +59,7 @@ struct ica_decision {
     enum ica_decision_kind kind;
     bool is_undone;
     bool is_past;             /* it was undone before another decision, and cannot be redone */
+    bool continues;           /* it is undone and redone with the one before it, as one step */
     int64_t scope;            /* the scope of the grouping in which it was made */
     int64_t decided_s;        /* since the epoch */
     int64_t group;            /* group id at the time; ICA_NO_CLUSTER: ungroup the images */
@@ -116,6 +117,7 @@ struct ica_edit {
     const char *text;  /* see enum ica_decision_kind; NULL = "" */
     const char *theme; /* as in a decision; `group` is ignored if it is set */
     bool sees_people;  /* else undone decisions about people can still be redone afterwards */
+    bool continues;    /* as in a decision; neither of the two may be about people */
 };
 
 /* "gather", "name", ... */

@@ -164,6 +164,7 @@ static bool read_body(struct ica_http_request *request, struct body *body)
         return read_person(&members, body);
     }
     (void)ica_http_member_size(&members, "grouping", 0, 1000000, &grouping);
+    (void)ica_http_member_flag(&members, "continues", &body->edit.continues);
     if (ica_decision_is_about_album(body->edit.kind)) {
         return read_album(&members, body);
     }

@@ -44,9 +44,10 @@ import { ApiError, info, problem } from "./client.js";
  *   total: number, message: string|null}} Job
  * @typedef {{kind: string, group?: number, into?: "new"|"none", groups?: number[],
  *   images?: number[], instead?: number[], theme?: string, text?: string, on?: boolean, grouping?: number,
- *   person?: number, other?: number, faces?: number[], album?: number, before?: number, follow?: boolean}} Decision
+ *   person?: number, other?: number, faces?: number[], album?: number, before?: number, follow?: boolean,
+ *   continues?: boolean}} Decision
  * @typedef {{id: number, kind: string, group: number|null, images: number[], text: string|null,
- *   instead?: number[], album?: number, undone: boolean, redoable: boolean, holds: boolean}} MadeDecision
+ *   instead?: number[], album?: number, undone: boolean, redoable: boolean, holds: boolean, continues: boolean}} MadeDecision
  * @typedef {{revision: Revision, group: number|null, followers?: {image: number}[]}} Decided
  * @typedef {{file: Blob, name: string, sidecar?: {file: Blob, path: string}}} NamedFile an image, and its
  *   XMP file

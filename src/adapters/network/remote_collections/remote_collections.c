@@ -241,6 +241,9 @@ static json_t *edit_json(const struct ica_edit *edit)
                       "before", edit->before ? json_integer(edit->before) : NULL);
         (void)json_object_update_new(json, target);
     }
+    if (edit->continues) {
+        (void)json_object_set_new(json, "continues", json_true());
+    }
     if (edit->instead) {
         (void)json_object_set_new(json, "instead",
                                   ica_json_integers(edit->instead, edit->n_images));

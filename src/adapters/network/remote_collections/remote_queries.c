@@ -170,6 +170,7 @@ static enum ica_status visit_decision(void *context, const json_t *json, struct 
         .number = ica_remote_number(json, "id"),
         .kind = (enum ica_decision_kind)kind,
         .is_undone = json_is_true(json_object_get(json, "undone")),
+        .continues = json_is_true(json_object_get(json, "continues")),
         .group = ica_remote_number(json, json_object_get(json, "album") ? "album" : "group"),
         .witnesses = &before,
         .n_witnesses = before > 0,

@@ -469,6 +469,9 @@ static const char contents_and_heirs[] =
     "ALTER TABLE decisions ADD contents bytea NOT NULL DEFAULT '',"
     "  ADD heirs bytea NOT NULL DEFAULT '';";
 
+static const char undo_steps[] =
+    "ALTER TABLE decisions ADD continues boolean NOT NULL DEFAULT false;";
+
 const struct ica_postgres_migration ica_postgres_migrations[] = {
     {1, images},
     {1, embeddings},
@@ -494,6 +497,7 @@ const struct ica_postgres_migration ica_postgres_migrations[] = {
     {10, inodes_and_merges},
     {11, chosen_grouping},
     {12, contents_and_heirs},
+    {13, undo_steps},
     {0, NULL},
 };
 

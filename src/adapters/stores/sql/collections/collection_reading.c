@@ -408,6 +408,7 @@ static enum ica_status visit_decision(const struct ica_database *database,
         .kind = (enum ica_decision_kind)kind,
         .is_undone = ica_column_int(row, 2) != 0,
         .is_past = ica_column_int(row, 2) > 1,
+        .continues = ica_column_int(row, 17) != 0,
         .decided_s = ica_column_int64(row, 3),
         .group = ica_column_int64(row, 4),
         .last_image = ica_column_int64(row, 5),
@@ -459,7 +460,7 @@ enum ica_status ica_collection_read_decisions(const struct ica_database *databas
         "SELECT number, kind, is_undone, decided, group_id, last_image, group_size,"
         "  witnesses, images, text, is_undone = 0 AND number NOT IN"
         "  (SELECT number FROM void_decisions WHERE collection = ?1), scope,"
-        "  theme, group_ids, tells_merges, contents, heirs"
+        "  theme, group_ids, tells_merges, contents, heirs, continues"
         " FROM decisions WHERE collection = ?1 ORDER BY number",
         {ICA_AS_TEXT(id)}};
     struct ica_cursor rows = ica_cursor_stream(database, &sql, err);

@@ -127,26 +127,26 @@ static enum ica_status replay_images(struct replay *replay, struct ica_error *er
     return status;
 }
 
-/* Update the images of a decision that this transaction has added, undone or redone. Nothing
- * happens unless it is a correction. */
+/* Update the images of the corrections among the decisions `first` to `last`, which this
+ * transaction has added, undone or redone. */
 static enum ica_status update_corrections(const struct ica_database *database, const char *id,
-                                          int64_t decision, bool *is_correction,
+                                          int64_t first, int64_t last, bool *has_correction,
                                           struct ica_error *err)
 {
     const struct ica_sql count = {"SELECT count(*) FROM decisions WHERE collection = ?1 AND number "
-                                  "= ?2 AND kind IN ('date', 'place')",
-                                  {ICA_AS_TEXT(id), ICA_AS_INT(decision)}};
+                                  "BETWEEN ?2 AND ?3 AND kind IN ('date', 'place')",
+                                  {ICA_AS_TEXT(id), ICA_AS_INT(first), ICA_AS_INT(last)}};
     struct replay replay = {.database = database, .id = id};
     int64_t n = 0;
     enum ica_status status = ica_sql_number(database, &count, &n, err);
-    *is_correction = n > 0;
+    *has_correction = n > 0;
     if (!status && n > 0) {
         status =
             ica_collection_read_decisions(database, id, add_correction, &replay.corrections, err);
     }
     for (size_t d = 0; d < replay.corrections.n && !status; d++) {
-        if (replay.corrections.items[d].number == decision) {
-            replay.changed = &replay.corrections.items[d];
+        replay.changed = &replay.corrections.items[d];
+        if (replay.changed->number >= first && replay.changed->number <= last) {
             status = replay_images(&replay, err);
         }
     }
@@ -275,8 +275,8 @@ static enum ica_status add_decision(const struct ica_database *database, const c
     const struct ica_sql insert = {
         "INSERT INTO decisions (collection, number, kind, is_undone, decided, group_id,"
         "  last_image, group_size, witnesses, images, text, scope, theme, group_ids, tells_merges,"
-        "  contents)"
-        " VALUES (?1, ?2, ?3, 0, ?4, ?5, ?6, ?7, ?8, ?9, ?10, ?11, ?12, ?13, true, ?14)",
+        "  contents, continues)"
+        " VALUES (?1, ?2, ?3, 0, ?4, ?5, ?6, ?7, ?8, ?9, ?10, ?11, ?12, ?13, true, ?14, ?15)",
         {ICA_AS_TEXT(id), ICA_AS_INT(decision->number),
          ICA_AS_TEXT(ica_choice_name(ica_decision_kinds, (int)decision->kind)),
          ICA_AS_INT(decision->decided_s), ICA_AS_INT(decision->group),
@@ -285,9 +285,27 @@ static enum ica_status add_decision(const struct ica_database *database, const c
          ICA_AS_BLOB(decision->images, decision->n_images * sizeof *decision->images),
          ICA_AS_TEXT(decision->text), ICA_AS_INT(decision->scope), ICA_AS_TEXT(decision->theme),
          ICA_AS_BLOB(decision->groups, decision->n_groups * sizeof *decision->groups),
-         ICA_AS_BLOB(decision->contents, decision->n_contents * sizeof *decision->contents)}};
+         ICA_AS_BLOB(decision->contents, decision->n_contents * sizeof *decision->contents),
+         ICA_AS_BOOL(decision->continues)}};
     enum ica_status status = ica_sql_execute(database, &close_undone, err);
     return status ? status : ica_sql_execute(database, &insert, err);
+}
+
+/* Undo or redo the step that begins with the decision `first`. It ends with `*last`. */
+static enum ica_status toggle_step(const struct ica_database *database, const char *id,
+                                   int64_t first, int64_t *last, struct ica_error *err)
+{
+    const struct ica_sql next_step = {
+        "SELECT min(number) FROM decisions WHERE collection = ?1 AND number > ?2 AND NOT continues",
+        {ICA_AS_TEXT(id), ICA_AS_INT(first)}};
+    int64_t next = 0;
+    enum ica_status status = ica_sql_number(database, &next_step, &next, err);
+    *last = next ? next - 1 : INT64_MAX;
+    const struct ica_sql toggle = {
+        "UPDATE decisions SET is_undone = 1 - is_undone"
+        " WHERE collection = ?1 AND number BETWEEN ?2 AND ?3 AND is_undone < 2",
+        {ICA_AS_TEXT(id), ICA_AS_INT(first), ICA_AS_INT(*last)}};
+    return status ? status : ica_sql_execute(database, &toggle, err);
 }
 
 struct rewriting {
@@ -309,7 +327,8 @@ static enum ica_status rewrite_decision(void *context, const struct ica_decision
     bool corrects = false;
     enum ica_status status = ica_sql_execute(in->database, &sql, err);
     return status ? status
-                  : update_corrections(in->database, in->id, decision->number, &corrects, err);
+                  : update_corrections(in->database, in->id, decision->number, decision->number,
+                                       &corrects, err);
 }
 
 /* Give the heirs the decisions of their images, and the traits that hide one without a decision. */
@@ -441,19 +460,17 @@ enum ica_status ica_collection_write(const struct ica_database *database, const 
     if (!status && change->map) {
         status = put_map(database, id, change->map, change->n_map, err);
     }
+    int64_t first = change->decision ? change->decision->number : change->toggled_decision;
+    int64_t last = first;
     if (!status && change->toggled_decision) {
-        status = run(database,
-                     "UPDATE decisions SET is_undone = 1 - is_undone"
-                     " WHERE collection = ?1 AND number = ?2 AND is_undone < 2",
-                     id, change->toggled_decision, err);
+        status = toggle_step(database, id, change->toggled_decision, &last, err);
     }
     if (!status && change->decision) {
         status = add_decision(database, id, change, err);
     }
-    int64_t decision = change->decision ? change->decision->number : change->toggled_decision;
     bool corrects = false;
-    if (!status && decision) {
-        status = update_corrections(database, id, decision, &corrects, err);
+    if (!status && first) {
+        status = update_corrections(database, id, first, last, &corrects, err);
     }
     status = status ? status : ica_assignments_update(database, id, change, err);
     *now += !change->is_quiet;
