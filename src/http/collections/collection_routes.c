@@ -89,15 +89,21 @@ static json_t *covers_json(const struct ica_http_request *request, const char *i
     return covers.list;
 }
 
-/* 0 if the collection was just deleted. */
-static json_t *visible_count_json(const struct ica_http_request *request, const char *id)
+/* The images that are not hidden; 0 if the collection was just deleted. */
+static json_t *visible_count_json(const struct ica_http_request *request, const char *id,
+                                  bool with_aside)
 {
-    const struct ica_image_query visible = {.filter.is_visible = true};
+    struct ica_image_query visible = {.filter.is_visible = true};
     struct ica_collection_queries *queries = NULL;
+    struct ica_number_list aside = {0};
     size_t n = 0;
     bool failed = ica_collections_query(request->service->config.collections, id, &queries, NULL) ||
-                  queries->ops->count(queries, &visible, &n, NULL, NULL);
+                  (!with_aside && ica_lookup_marked(queries, ICA_MARKED_ASIDE, &aside, NULL));
+    visible.filter.except = aside.items;
+    visible.filter.n_except = aside.n;
+    failed = failed || queries->ops->count(queries, &visible, &n, NULL, NULL);
     ica_collection_queries_close(queries);
+    free(aside.items);
     return json_integer(failed ? 0 : (json_int_t)n);
 }
 
@@ -122,10 +128,11 @@ enum MHD_Result ica_http_collections_reply(struct ica_http_request *request)
         json_t *one = json_array_get(listing.collections, i);
         const char *id = json_string_value(json_object_get(one, "id"));
         if (strcmp(json_string_value(json_object_get(one, "role")), "view") == 0) {
-            (void)json_object_set_new(one, "images", visible_count_json(request, id));
+            (void)json_object_set_new(one, "images", visible_count_json(request, id, true));
         }
         if (n_covers) {
             (void)json_object_set_new(one, "covers", covers_json(request, id, (size_t)n_covers));
+            (void)json_object_set_new(one, "shown_images", visible_count_json(request, id, false));
         }
     }
     return ica_http_reply_known_value(request,

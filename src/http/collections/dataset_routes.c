@@ -26,6 +26,7 @@ struct parameters {
     uint64_t grouping;
     int drop_leaks;
     int drop_duplicates;
+    int drop_hidden_twins;
 };
 
 #define INTO(member) .offset = offsetof(struct parameters, member)
@@ -38,6 +39,7 @@ static const struct ica_option options[] = {
     {.name = "grouping", .type = ICA_OPTION_NUMBER, INTO(grouping), .max = 1000000},
     {.name = "drop_leaks", .type = ICA_OPTION_CHOICE, INTO(drop_leaks), .choices = ica_http_truths},
     {.name = "drop_duplicates", .type = ICA_OPTION_CHOICE, INTO(drop_duplicates), .choices = ica_http_truths},
+    {.name = "drop_hidden_twins", .type = ICA_OPTION_CHOICE, INTO(drop_hidden_twins), .choices = ica_http_truths},
 };
 /* clang-format on */
 
@@ -82,7 +84,8 @@ enum MHD_Result ica_http_dataset_reply(struct ica_http_request *request)
                                             .split = wanted.split,
                                             .grouping = (int64_t)wanted.grouping,
                                             .drops_leaks = wanted.drop_leaks,
-                                            .drops_duplicates = wanted.drop_duplicates};
+                                            .drops_duplicates = wanted.drop_duplicates,
+                                            .drops_hidden_twins = wanted.drop_hidden_twins};
     const struct ica_monitor monitor = ica_http_client_monitor(request);
     struct ica_dataset dataset = {0};
     struct ica_error error = {0};

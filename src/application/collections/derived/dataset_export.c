@@ -8,6 +8,7 @@
 
 #include "application/collections/collection_result.h"
 #include "application/collections/derived/clean_up.h"
+#include "application/collections/derived/duplicate_sets.h"
 #include "application/collections/derived/folder_labels.h"
 #include "application/collections/derived/turned_leaks.h"
 #include "base/memory.h"
@@ -227,6 +228,24 @@ static enum ica_status label_by_groups(struct ica_dataset *out, const struct ica
     return status;
 }
 
+static enum ica_status omit_hidden_twins(struct ica_dataset *dataset,
+                                         struct ica_collections *collections,
+                                         const struct ica_snapshot *snapshot,
+                                         const struct ica_monitor *monitor, struct ica_error *err)
+{
+    struct ica_scratch memory = {0};
+    const struct ica_shot_file *shots = NULL;
+    enum ica_status status =
+        ica_collection_shots_find(collections, snapshot, monitor, &memory, &shots, err);
+    for (size_t i = 0; i < dataset->n && !status; i++) {
+        if (shots[i].is_hidden_twin && !dataset->samples[i].omission) {
+            dataset->samples[i].omission = ICA_OMIT_HIDDEN;
+        }
+    }
+    ica_scratch_clear(&memory);
+    return status;
+}
+
 enum ica_status ica_dataset_export_plan(struct ica_dataset *out,
                                         struct ica_collections *collections,
                                         const struct ica_snapshot *snapshot,
@@ -237,6 +256,9 @@ enum ica_status ica_dataset_export_plan(struct ica_dataset *out,
         query->grouping ? label_by_groups(out, snapshot, query->grouping, err)
                         : ica_corrected_labels_find(out, collections, snapshot, monitor, err);
     status = status ? status : check_split(out, query->split, err);
+    if (!status && query->drops_hidden_twins) {
+        status = omit_hidden_twins(out, collections, snapshot, monitor, err);
+    }
     status = status ? status : mark_duplicates(out, collections, snapshot, query, monitor, err);
     if (!status && out->has_splits) {
         status = mark_turned_leaks(out, collections, snapshot, query, monitor, err);
