@@ -2,14 +2,16 @@
 // Taking the result away: archive, table, data, and a page to look at.
 
 import assert from "node:assert/strict";
-import { readFileSync } from "node:fs";
+import { mkdirSync, readFileSync } from "node:fs";
+import { dirname, join } from "node:path";
 import { after, before } from "node:test";
 import { pathToFileURL } from "node:url";
 
 import { foldersOf, hashesOf, readArchive } from "./support/archive.mjs";
 import { assertAccessible, assertFits, eventually, openPage, pageTest } from "./support/browser.mjs";
-import { Client, names, numberIn, t } from "./support/client.mjs";
+import { Client, names, numberIn, plural, t } from "./support/client.mjs";
 import { fixture, samples, Scratch } from "./support/images.mjs";
+import { answerPicker, closePicker, takeSaved } from "./support/save-picker.mjs";
 import { Server } from "./support/server.mjs";
 
 const chosen = [...samples(), fixture("colour.heic")];
@@ -82,37 +84,11 @@ async function checkGallery(path, groups, width) {
   await gallery.finish();
 }
 
-/** In place of the dialog that asks where to save, which nobody could answer here. */
-async function standInForPicker(page) {
-  await page.evaluate(() => {
-    const parts = [];
-    window.showSaveFilePicker = async ({ suggestedName }) => ({
-      name: suggestedName,
-      createWritable: async () => ({
-        write: async (part) => { parts.push(new Blob([part])); },
-        close: async () => { window.saved = new Blob(parts); },
-        abort: async () => {},
-      }),
-    });
-  });
-}
-
 /** Only large results ask where to save. Sending 256 MiB would take too long, so the photos just claim that size. */
 const makeLarge = (page) => page.evaluate(async () => {
   const { ImageStore } = await import("./js/images/image-store.js");
   Object.defineProperty(ImageStore.prototype, "bytes", { get: () => 256 * 2 ** 20 + 1 });
 });
-
-/** The bytes of a Blob in the page. */
-async function bytesOf(page, name) {
-  const text = await page.evaluate(async (variable) => {
-    const reader = new FileReader();
-    reader.readAsDataURL(window[variable]);
-    await new Promise((done) => { reader.onload = done; });
-    return reader.result.split(",")[1];
-  }, name);
-  return Buffer.from(text, "base64");
-}
 
 pageTest("a drop and two clicks give folders that are named as on the page and in the dialog", () => server.url, {}, async (page) => {
   const client = new Client(page);
@@ -141,17 +117,11 @@ pageTest("the result is taken away", () => server.url, {}, async (page, width, c
   const groups = await client.groups();
   await context.test("as a small archive, downloaded without asking for a place", async () => {
     await checkArchive(await client.download(async () => {
-      await standInForPicker(page);
+      await answerPicker(page);
       await client.chooseExport("zip");
     }), groups);
   });
-  await context.test("as a large archive, written to the place asked for", async () => {
-    await makeLarge(page);
-    await standInForPicker(page);
-    await client.chooseExport("zip");
-    await page.waitForFunction(() => window.saved);
-    await checkArchive(scratch.file("saved.zip", await bytesOf(page, "saved")), groups);
-  });
+  await makeLarge(page);
   await context.test("as a large archive, downloaded where the browser cannot ask", async () =>
     checkArchive(await client.exportTo("zip"), groups));
   await context.test("as a table", async () => checkTable(await client.exportTo("csv")));
@@ -159,6 +129,80 @@ pageTest("the result is taken away", () => server.url, {}, async (page, width, c
   await context.test("as a page to look at", async () =>
     checkGallery(await client.exportTo("gallery"), groups, width));
   await assertFits(page, "after exports");
+});
+
+pageTest("a large archive is written to the place that the user picks, whole or not at all", () => server.url,
+  { widths: [1440], tolerate: /quota/i }, async (page, _, context) => {
+    const client = new Client(page);
+    const bar = page.locator(".export-bar");
+    await client.cluster(chosen);
+    await client.rename((await client.groups())[0].key, "=Mine: <1>");
+    await makeLarge(page);
+
+    await context.test("the picker is closed", async () => {
+      await closePicker(page);
+      await client.chooseExport("zip");
+      await bar.waitFor({ state: "hidden" });
+      assert.equal(await page.locator(".failures .notice").count(), 0);
+    });
+
+    await answerPicker(page);
+    await context.test("the export is cancelled after its first bytes", async () => {
+      await page.evaluate(() => {
+        const { write } = FileSystemWritableFileStream.prototype;
+        FileSystemWritableFileStream.prototype.write = async function (part) {
+          FileSystemWritableFileStream.prototype.write = write;
+          await write.call(this, part);
+          await new Promise((resume) => { window.resume = resume; });
+        };
+      });
+      await client.chooseExport("zip");
+      await page.waitForFunction(() => window.resume);
+      await bar.getByRole("button", { name: t("edit.cancel") }).click();
+      await page.evaluate(() => window.resume());
+      await bar.getByText(t("edit.exportCancelled")).waitFor();
+      assert.deepEqual(await takeSaved(page), []);
+    });
+
+    await context.test("it is written", async () => {
+      await client.chooseExport("zip");
+      await bar.getByText(".zip").waitFor();
+      const [saved] = await takeSaved(page);
+      await checkArchive(scratch.file("saved.zip", saved), await client.groups());
+    });
+
+    await context.test("the disk fills up", async () => {
+      const { usage } = await page.evaluate(() => navigator.storage.estimate());
+      const browser = await page.context().newCDPSession(page);
+      await browser.send("Storage.overrideQuotaForOrigin", { origin: new URL(server.url).origin, quotaSize: usage + 50_000 });
+      await client.chooseExport("zip");
+      await page.locator(".failures .notice").getByText(t("edit.exportFailed")).waitFor();
+      assert.ok(await bar.isHidden());
+      assert.deepEqual(await takeSaved(page), []);
+    });
+  });
+
+pageTest("the header's button gives every folder, and the dialog accounts for the rest", () => server.url, { widths: [390] }, async (page) => {
+  const client = new Client(page);
+  const files = samples(2);
+  const all = [...files.map((path) => [`Camera/${names([path])[0]}`, readFileSync(path)]),
+    ["Screenshots/Screenshot_1.png", readFileSync(fixture("colour.png"))], ["Scans/damaged.jpg", readFileSync(files[0]).subarray(0, 40)]];
+  for (const [name, bytes] of all) {
+    mkdirSync(dirname(join(scratch.path, "mixed", name)), { recursive: true });
+    scratch.file(`mixed/${name}`, bytes);
+  }
+  await page.locator("input.folder").first().setInputFiles(join(scratch.path, "mixed"));
+  await client.waitForResults();
+  await page.locator("ic-cluster-wall .photo .tick").first().dispatchEvent("click");
+  await client.act("edit.export");
+  await client.exportDialog.getByRole("heading", { name: t("export.ofSelection") }).waitFor();
+  await page.keyboard.press("Escape");
+  await client.button("export.download").dispatchEvent("click"); // On a phone, the selection's bar covers it.
+  await client.exportDialog.getByText(plural("export.tickedFiles", all.length, { ticked: all.length - 1 })).waitFor();
+  await client.exportDialog.getByText("Scans/damaged.jpg").waitFor();
+  await assertFits(page, "the dialog");
+  const found = readArchive(await client.download(() => client.confirmExport())).map(({ name }) => name.split("/").pop());
+  assert.deepEqual(found.sort(), [...names(files), "Screenshot_1.png", "groups.csv"].sort());
 });
 
 pageTest("what belongs to a photo comes along, and new names are reported", () => server.url, { widths: [1440] }, async (page) => {

@@ -68,16 +68,13 @@ for (const screen of SCREENS) {
     await screenshot.waitFor({ state: "detached" });
 
     await page.goto(family.url("/timeline"));
-    const hidden = (pressed) => page.locator("ic-timeline").getByRole("button", { name: plural("kept.hiddenCount", 1), pressed });
     const assertShown = (count) => page.locator(`ic-timeline .photo[aria-setsize="${count}"]`).first().waitFor();
     const { total } = await family.ask("timeline");
     await assertShown(total);
-    await hidden(false).click();
-    await assertShown(total + 1);
-    await hidden(true).and(page.locator(":focus")).waitFor();
     await assertFits(page, "the chips");
-    await hidden(true).click();
-    await assertShown(total);
+    await page.locator("ic-timeline").getByRole("link", { name: plural("kept.hiddenCount", 1) }).click();
+    await page.locator("ic-album .photo[aria-setsize='1']").waitFor();
+    await assertFits(page, "the hidden photos");
 
     await client.openTab("albums");
     await page.getByRole("link", { name }).waitFor();

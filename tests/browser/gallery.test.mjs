@@ -136,7 +136,7 @@ pageTest("a trip is previewed and sent", () => `${server.url}#/c/${id}`, { width
   const count = (ticked) => dialog.getByText(plural("export.ticked", 6, { ticked })).waitFor();
   const preview = async (kind) => {
     await client.previewExport(kind);
-    await dialog.getByText(plural("export.strays", kind === "zip" ? 1 : 2)).waitFor();
+    await (kind === "zip" ? count(6) : dialog.getByText(plural("export.left.strays", 2)).waitFor());
   };
   const download = () => client.download(() => client.confirmExport());
   await client.waitForResults();
@@ -146,7 +146,7 @@ pageTest("a trip is previewed and sent", () => `${server.url}#/c/${id}`, { width
     await count(4);
     assert.equal(await stray.isChecked(), false);
     await client.pickKind("zip");
-    await count(5);
+    await count(6);
     await client.pickKind("gallery");
     await beside.check();
     await count(5);
@@ -170,10 +170,8 @@ pageTest("a trip is previewed and sent", () => `${server.url}#/c/${id}`, { width
   await context.test("an archive has what is ticked", async () => {
     const archived = async () => readArchive(await download()).map(({ name }) => name.split("/").pop());
     await preview("zip");
-    assert.ok(!(await archived()).some((name) => STRAY.endsWith(name)));
+    assert.ok((await archived()).some((name) => STRAY.endsWith(name)));
     await preview("zip");
-    await stray.check();
-    await count(6);
     await dialog.getByRole("checkbox", { name: "Lisbon/secret-a.jpg" }).uncheck();
     await count(5);
     assert.deepEqual((await archived()).sort(), ["Screenshot_20250712-123000.png", "Screenshot_20250712-133000.png",

@@ -87,15 +87,46 @@ pageTest("exports and covers give nothing away", () => server.url, { widths: [14
     await assertOnlyMugsAreExported();
   });
 
-  await context.test("a hidden group is in no other grouping, until the user asks for it", async () => {
+  await context.test("a hidden group is in no other grouping, and in no export until the user asks for it there", async () => {
     await page.locator(".card-open").last().click();
     await client.useInGroup("kept.hide");
     await page.locator("ic-undo-bar").waitFor();
     await client.backToWall();
     await client.groupBy(t("groupBy.aspect.colour"));
     assert.deepEqual(await kindsIn("gallery"), ["clock", "mug"]);
-    await page.getByRole("button", { name: plural("kept.hiddenCount", 3) }).click();
-    await page.locator(".jump[aria-pressed=true]").waitFor();
-    assert.deepEqual(await kindsIn("zip"), ["chat", "clock", "mug"]);
+    await page.locator(".kept-names").getByText(plural("wall.photos", 10)).waitFor();
+    await page.getByRole("link", { name: plural("kept.hiddenCount", 3) }).click();
+    await page.locator("ic-album .photo[aria-setsize='3']").first().waitFor();
+    await client.act("edit.export", page.locator(".view-head"));
+    await client.exportDialog.getByText(plural("export.ticked", 3, { ticked: 0 })).waitFor();
+    await page.keyboard.press("Escape");
+    await client.openTab("groups");
+    for (const kind of ["zip", "csv", "json"]) {
+      assert.deepEqual(await kindsIn(kind), ["clock", "mug"], kind);
+      const path = await client.download(async () => {
+        await client.previewExport(kind);
+        await client.exportDialog.getByText(plural("export.left.hidden", 3)).waitFor();
+        await client.exportDialog.getByRole("button", { name: plural("export.include", 3) }).click();
+        await client.exportDialog.getByText(plural("export.ticked", 13, { ticked: 13 })).waitFor();
+        await client.confirmExport();
+      });
+      const text = kind === "zip" ? JSON.stringify(readArchive(path)) : readFileSync(path, "utf8");
+      assert.equal(new Set(text.match(/(mug|clock|chat)-\d/g)).size, 13, kind);
+    }
+  });
+
+  await context.test("hidden photos are unhidden from their list, singly or as a group", async () => {
+    await client.groupBy(t("groupBy.aspect.subject"));
+    await page.getByRole("link", { name: plural("kept.hiddenCount", 3) }).click();
+    await page.locator(".unhiding button").nth(1).waitFor();
+    await assertAccessible(page, "the hidden photos");
+    await page.locator("ic-album .photo .tick").first().dispatchEvent("click");
+    await client.act("kept.unhide");
+    await page.locator("ic-album .photo[aria-setsize='2']").first().waitFor();
+    await client.openTab("groups");
+    await page.getByRole("heading", { name: plural("wall.photos", 11) }).waitFor();
+    await page.getByRole("link", { name: plural("kept.hiddenCount", 2) }).click();
+    await page.getByRole("button", { name: t("albums.unhideAll") }).click();
+    await page.getByText(t("albums.noHidden")).waitFor();
   });
 });

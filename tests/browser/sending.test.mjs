@@ -13,6 +13,7 @@ import { readArchive } from "./support/archive.mjs";
 import { assertFits, pageTest } from "./support/browser.mjs";
 import { Client, plural, t } from "./support/client.mjs";
 import { Scratch } from "./support/images.mjs";
+import { answerPicker, takeSaved } from "./support/save-picker.mjs";
 import { Server } from "./support/server.mjs";
 
 if (!has("ffmpeg")) {
@@ -82,7 +83,7 @@ pageTest("only what is meant to be sent", () => `${server.url}#/c/${id}`, { widt
     await page.getByRole("link", { name: COPY }).waitFor();
     await go("");
     await client.previewExport("gallery");
-    await dialog.getByText(plural("export.twins", 1)).waitFor();
+    await dialog.getByText(plural("export.left.twins", 1)).waitFor();
     assert.deepEqual(await sizes(), ["3000/400", "600/400", "640/480"]);
   });
 
@@ -99,7 +100,33 @@ pageTest("only what is meant to be sent", () => `${server.url}#/c/${id}`, { widt
     await client.act("edit.export", page.locator(".view > :not(.dock)"));
     await client.pickKind("zip");
     await dialog.getByLabel(t("export.numbered")).check();
-    assert.deepEqual(readArchive(await download()).map(({ name }) => name), [WIDE.replace("Trip/", "Gift/001 "), PLATE.replace("Trip/", "Gift/002 ")]);
+    await answerPicker(page);
+    await client.confirmExport();
+    await page.locator(".export-bar").getByText("Gift.zip").waitFor();
+    assert.deepEqual(readArchive(scratch.file("gift.zip", ...await takeSaved(page))).map(({ name }) => name), [WIDE.replace("Trip/", "Gift/001 "), PLATE.replace("Trip/", "Gift/002 ")]);
+  });
+
+  await context.test("a photo that is set aside is not found, and is marked in its album but not sent", async () => {
+    const url = `${server.api}/v1/collections/${id}`;
+    const { images } = await (await fetch(`${url}/images?hidden=true`)).json();
+    const numberOf = (path) => images.find(({ name }) => name === path).id;
+    for (const decision of [{ kind: "album-add", album: 1, images: [numberOf(PRIVATE)] }, { kind: "cull", images: [numberOf(PLATE)], instead: [0] }]) {
+      const answer = await fetch(`${url}/decisions`,
+        { method: "POST", headers: { "if-match": "*", "content-type": "application/json" }, body: JSON.stringify(decision) });
+      assert.ok(answer.ok, await answer.text());
+    }
+    await page.reload();
+    await page.locator(`.photo[data-note="${t("cleanUp.isAside")}"]`).waitFor();
+    await client.act("edit.export", page.locator(".view > :not(.dock)"));
+    await dialog.getByText(plural("export.left.aside", 1)).waitFor();
+    await dialog.getByText(plural("export.left.hidden", 1)).waitFor();
+    await assertFits(page, "the reasons");
+    assert.deepEqual(await sizes(), ["3000/400"]);
+    await go("/search");
+    await page.locator(".found").getByText(plural("wall.photos", 3)).waitFor();
+    assert.equal(await page.getByRole("link", { name: PLATE }).count(), 0);
+    await page.goto(`${server.url}#/`);
+    await page.getByRole("link", { name: "Roll" }).getByText(plural("wall.photos", 3)).waitFor();
   });
 
   await context.test("a scan says that it hid a locked photo", async () => {

@@ -120,10 +120,10 @@ test("an image whose file is gone is left out and told", async () => {
   const [{ ids: [id, other] }] = collection.clusters;
   images.get(id).file = { size: 9, lastModified: 0,
     slice: () => ({ arrayBuffer: () => Promise.reject(new Error("gone")) }) };
-  images.delete(other); // not known to the page: nothing to give
+  images.delete(other); // not known to the page
   const gone = [];
   const blob = await exportZip(collection, images, { onUnreadable: (lost) => gone.push(lost) });
-  assert.deepEqual(gone, [id]);
+  assert.deepEqual(gone, [other, images.get(id).path]);
   assert.ok(blob.size > 0);
   await assert.rejects(exportZip(collection, images), /gone/);
 });

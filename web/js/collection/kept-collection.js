@@ -233,12 +233,6 @@ export class KeptCollection extends KeptContents {
     return this.#change(decision.kind, () => api.decide(this.id, api.ANY_REVISION, decision), { rejects: true });
   }
 
-  toggleHidden() {
-    return this.#change("names", async () => {
-      this.showsHidden = !this.showsHidden;
-    });
-  }
-
   undo() {
     return this.#undoOrRedo("undo", lastDone);
   }
@@ -364,7 +358,7 @@ export class KeptCollection extends KeptContents {
   }
 
   async #read(grouping = this.grouping.id, boxes = new Map()) {
-    const { records, ...state } = await readState(this.id, grouping, { showsHidden: this.showsHidden, boxes });
+    const { records, ...state } = await readState(this.id, grouping, { boxes });
     const successor = grouping === this.grouping.id && this.#successorIn(state.collection.groupings);
     if (successor) {
       await this.#read(successor.id);

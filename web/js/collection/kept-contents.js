@@ -5,6 +5,7 @@ import * as api from "../api/collections.js";
 import { knownDate } from "../insight/dates.js";
 import { isByCategory, isOwn } from "./criterion.js";
 import { KeptImages } from "./kept-images.js";
+import { narrow } from "./kept-reading.js";
 import { favouritesOf, groupKeysOf } from "./kept-state.js";
 import { ranksOnMap } from "./order.js";
 import { listThemes, OTHER_THEME, withThemes } from "./themes.js";
@@ -24,7 +25,6 @@ export class KeptContents extends EventTarget {
   /** @type {string[]} the images that followed the move that the user last asked about */
   followers = [];
   suggested = null;
-  showsHidden = false;
   /** @type {{kind: string|null, keys: string[]}} the selection, shared by all views */
   selected = { kind: null, keys: [] };
   /** @type {Set<string>} loaded after the groups */
@@ -111,6 +111,11 @@ export class KeptContents extends EventTarget {
     return this.#state.collection.images;
   }
 
+  /** The number that totals give: it leaves out the hidden and set-aside images. */
+  get shownCount() {
+    return this.count - this.withheld.length;
+  }
+
   /** The grouping that is shown. */
   get grouping() {
     return this.#state.grouping;
@@ -178,7 +183,7 @@ export class KeptContents extends EventTarget {
   }
 
   get clusters() {
-    return this.#state.groups.filter(({ hidden }) => this.showsHidden || !hidden);
+    return this.#state.groups.filter(({ hidden }) => !hidden);
   }
 
   /** Empty if the grouping has none. */
@@ -210,6 +215,38 @@ export class KeptContents extends EventTarget {
   }
 
   /** @param {string} id */
+  isAside(id) {
+    return this.#state.aside.has(id);
+  }
+
+  /** Whether the groups leave an image out, because it is hidden or set aside. @param {string} id */
+  isWithheld(id) {
+    return this.isHidden(id) || this.isAside(id);
+  }
+
+  /** The images that are hidden or set aside. */
+  get withheld() {
+    return this.#state.withheld;
+  }
+
+  /** The groups as they would be if they also showed these images. @param {string[]} [ids] */
+  showing(ids = []) {
+    const added = new Set(ids.filter((id) => this.isWithheld(id)));
+    if (added.size === 0) {
+      return { clusters: this.clusters, unclustered: this.unclustered };
+    }
+    const { groups, loose } = narrow(this.#state.listed, this.grouping, (id) => added.has(id) || !this.isWithheld(id));
+    return { clusters: groups, unclustered: loose };
+  }
+
+  /** The hidden images of an album, which it does not list. @param {number} album */
+  async hiddenIn(album) {
+    const records = this.hiddenCount > 0 ? await api.allImages(this.id, { album, hidden: true }) : [];
+    this.images.learn(records);
+    return records.map(({ id }) => String(id)).filter((id) => this.isHidden(id));
+  }
+
+  /** @param {string} id */
   isFavourite(id) {
     return this.#favourites.has(Number(id));
   }
@@ -224,7 +261,7 @@ export class KeptContents extends EventTarget {
    * @param {string[]} ids @param {"oldest"|"newest"} first
    */
   async byDate(ids, first) {
-    const { periods } = await api.timeline(this.id);
+    const { periods } = await api.timeline(this.id, { hidden: ids.some((id) => this.isWithheld(id)) });
     const dated = periods.filter(({ date }) => date).flatMap(({ members }) => members.map(String));
     const wanted = new Set(ids);
     return [...new Set([...(first === "oldest" ? dated.reverse() : dated).filter((id) => wanted.has(id)), ...ids])];
@@ -247,7 +284,7 @@ export class KeptContents extends EventTarget {
 
   /** How many images are set aside; no group shows them. */
   get asideCount() {
-    return this.#state.asideCount;
+    return this.#state.aside.size;
   }
 
   get unclustered() {
@@ -329,8 +366,13 @@ export class KeptContents extends EventTarget {
 
   /** An image's details, or null. @param {string} id */
   image(id) {
+    return this.#groupKeys.has(id) ? this.#detailsOf(id) : null;
+  }
+
+  /** @param {string} id */
+  #detailsOf(id) {
     const record = this.images.get(id).record;
-    return !this.#groupKeys.has(id) ? null : { id: record?.name ?? id, format: record?.format,
+    return { id: record?.name ?? id, format: record?.format,
       taken_at: record?.taken_at, date_precision: record?.date_precision, inferred_date: record?.inferred_date,
       width: record?.width, height: record?.height,
       duration: record?.duration ?? undefined, camera: record?.camera, place: record?.place, quality: record?.quality,
@@ -372,16 +414,16 @@ export class KeptContents extends EventTarget {
   }
 
   async #learnVideos() {
-    const key = [this.count, this.hiddenCount, this.showsHidden].join();
+    const key = [this.count, this.hiddenCount, this.asideCount].join();
     if (!this.videos || key === this.#videosKey) {
       return;
     }
     this.#videosKey = key;
     try {
-      const records = await api.allImages(this.id, { media: "video", hidden: this.showsHidden });
+      const records = await api.allImages(this.id, { media: "video" });
       if (key === this.#videosKey && records.length + this.videoIds.size > 0) {
         this.images.learn(records);
-        this.videoIds = new Set(records.map(({ id }) => String(id)));
+        this.videoIds = new Set(records.map(({ id }) => String(id)).filter((id) => !this.isAside(id)));
         this.dispatchEvent(new Event("images"));
       }
     } catch {
@@ -422,7 +464,7 @@ export class KeptContents extends EventTarget {
       return;
     }
     this.#loading.add(key);
-    const filters = { grouping: this.grouping.id, hidden: this.showsHidden,
+    const filters = { grouping: this.grouping.id, hidden: group?.hidden ?? false,
       group: group ? Number(key) : /** @type {const} */ ("none") };
     try {
       this.images.learn(limit ? (await api.images(this.id, { ...filters, limit })).images
@@ -436,10 +478,10 @@ export class KeptContents extends EventTarget {
 
   /** Load the details of all images, once for each set of them. Rows need their shapes. */
   async learnAll() {
-    const key = [this.count, this.hiddenCount, this.showsHidden].join();
+    const key = [this.count, this.hiddenCount].join();
     if (key !== this.#allKey) {
       this.#allKey = key;
-      this.images.learn(await api.allImages(this.id, { hidden: this.showsHidden }).catch(() => {
+      this.images.learn(await api.allImages(this.id, {}).catch(() => {
         this.#allKey = "";
         return [];
       }));
@@ -455,7 +497,7 @@ export class KeptContents extends EventTarget {
   /** Load missing image details. @param {string[]} ids */
   async loadImages(ids) {
     const unknown = ids.filter((id) => !this.images.get(id).record);
-    this.images.learn(await api.imagesByNumber(this.id, unknown.map(Number), { hidden: this.showsHidden }));
+    this.images.learn(await api.imagesByNumber(this.id, unknown.map(Number), { hidden: this.hiddenCount > 0 }));
   }
 
   /**
@@ -499,7 +541,7 @@ export class KeptContents extends EventTarget {
   /** Load all image details, for exports. */
   async complete() {
     await this.#described.loaded;
-    this.images.learn(await api.allImages(this.id, { grouping: this.grouping.id, hidden: this.showsHidden }));
+    this.images.learn(await api.allImages(this.id, { grouping: this.grouping.id, hidden: this.hiddenCount > 0 }));
   }
 
   /** The file that `--like` takes. */
@@ -514,16 +556,28 @@ export class KeptContents extends EventTarget {
     return { shots: shots.map((shot) => shot.map(String)), twins: new Set(twins.map(String)) };
   }
 
-  /** The files that `--copy-to` would make. @param {boolean} all also hidden and set-aside images @param {api.How} [how] */
-  exportFiles(all, how) {
-    return api.exportFiles(this.id, { grouping: this.grouping.id, all }, how);
+  /**
+   * The files that `--copy-to` would make, and those of any hidden or set-aside images among `ids`.
+   * @param {string[]} [ids] @param {api.How} [how]
+   */
+  async exportFiles(ids = [], how = {}) {
+    const list = (/** @type {boolean} */ all) => api.exportFiles(this.id, { grouping: this.grouping.id, all }, how);
+    const added = new Set(ids.filter((id) => this.isWithheld(id)));
+    const usual = await list(false);
+    const names = new Set(usual.map(({ name }) => name));
+    // The full list also has the videos and sidecars of other hidden images, which must stay out.
+    return added.size === 0 ? usual : (await list(true)).filter(({ name, image }) => names.has(name) || added.has(String(image)));
   }
 
-  /** The groups in the form of the server's result documents, for exports; see `complete`. */
-  toDocument() {
+  /**
+   * The groups in the form of the server's result documents, for exports; see `complete`.
+   * @param {string[]} [also] images to list even if they are hidden or set aside
+   */
+  toDocument(also) {
     const other = this.themes.length > 0 ? OTHER_THEME[this.language] : null;
-    const parts = [...this.clusters.map((group) => ({ ...group, group: Number(group.key), loose: false })),
-      ...this.unclustered.map((id) => ({ ids: [id], title: this.#described.images.get(id)?.description ?? "", cover: id,
+    const { clusters, unclustered } = this.showing(also);
+    const parts = [...clusters.map((group) => ({ ...group, group: Number(group.key), loose: false })),
+      ...unclustered.map((id) => ({ ids: [id], title: this.#described.images.get(id)?.description ?? "", cover: id,
         group: null, loose: true, theme: this.themeOfSingle(id) ?? other }))];
     const nameOf = (/** @type {string} */ id) => this.images.get(id).path;
     return withThemes({
@@ -531,7 +585,7 @@ export class KeptContents extends EventTarget {
       clusters: parts.map(({ ids, title, cover, group, loose, theme }, name) => ({ name, group, description: title, theme,
         size: ids.length, medoid: nameOf(cover), unclustered: loose, image_ids: ids.map(nameOf) })),
       images: parts.flatMap(({ ids, group }, cluster) => ids.map((/** @type {string} */ id) =>
-        ({ ...this.image(id), cluster, group, nearest: undefined, copies: undefined, description: undefined,
+        ({ ...this.#detailsOf(id), cluster, group, nearest: undefined, copies: undefined, description: undefined,
           ...(this.byCategory && { confirmed: Boolean(this.images.get(id).record?.confirmed) }) }))),
       errors: this.errors.map(({ file, reason }) => ({ file: nameOf(file), reason })),
     });

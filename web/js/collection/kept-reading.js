@@ -4,8 +4,10 @@ import * as api from "../api/collections.js";
 import { asideOf, narrowGroups, readGroup } from "./kept-state.js";
 
 /**
+ * @typedef {{groups: api.Group[], ungrouped: number[]}} Listed as the server has them, with the hidden and set-aside images
  * @typedef {{collection: api.Collection, grouping: api.Grouping, groups: import("./kept-state.js").KeptGroup[],
- *   loose: string[], asideCount: number, hidden: Set<string>, boxes: Map<number, number[][]>,
+ *   loose: string[], listed: Listed, aside: Set<string>, hidden: Set<string>, withheld: string[],
+ *   boxes: Map<number, number[][]>,
  *   problems: {file: string, reason: string}[],
  *   decisions: api.MadeDecision[], albums: api.Album[], role: api.Role}} State
  */
@@ -25,13 +27,23 @@ async function readCovers({ id, people }, covers, boxes, how) {
 }
 
 /**
+ * The groups and the ungrouped images that remain if only some images are shown.
+ * @param {Listed} listed @param {api.Grouping} grouping @param {(id: string, group?: api.Group) => boolean} isShown
+ */
+export const narrow = ({ groups, ungrouped }, { settings }, isShown) => ({
+  groups: groups.flatMap((group) => narrowGroups([group], (image) => isShown(String(image), group)))
+    .map((group) => readGroup(settings.classes_from ? { ...group, named_by_user: true } : group)), // Labels get no capital.
+  loose: ungrouped.map(String).filter((id) => isShown(id)),
+});
+
+/**
  * Read everything that the page shows, at one revision.
  * @param {string} id
  * @param {number} [wanted] a grouping's id. It falls back to the chosen one, the newest classes, and the first
- * @param {api.How & {showsHidden?: boolean, boxes?: State["boxes"]}} [how] boxes: the covers that are known already
+ * @param {api.How & {boxes?: State["boxes"]}} [how] boxes: the covers that are known already
  * @returns {Promise<State & {records: api.Image[]}>}
  */
-export async function readState(id, wanted, { showsHidden = false, boxes = new Map(), ...how } = {}) {
+export async function readState(id, wanted, { boxes = new Map(), ...how } = {}) {
   for (let attempt = 1; ; attempt++) {
     const collection = await api.collection(id, how);
     const { groupings, chosen_grouping: chosen } = collection;
@@ -43,19 +55,19 @@ export async function readState(id, wanted, { showsHidden = false, boxes = new M
     if (revision === collection.revision || attempt === MAX_ATTEMPTS) {
       // Undo and redo skip the decisions about people that the key may not see.
       const decisions = log.filter(({ kind }) => role === "owner" || collection.people || !kind.startsWith("person-"));
-      const aside = asideOf(decisions);
-      const hidden = new Set(hiddenNumbers.map(String));
-      const isShown = (/** @type {number} */ image) => !aside.has(image) && (showsHidden || !hidden.has(String(image)));
-      const shown = groups // A hidden group stays whole, so that it can stay open when the user hides it.
-        .flatMap((group) => narrowGroups([group], group.hidden ? (image) => !aside.has(image) : isShown))
-        .map((group) => readGroup(grouping.settings.classes_from ? { ...group, named_by_user: true } : group)); // Labels get no capital.
+      const [culled, hidden] = [asideOf(decisions), new Set(hiddenNumbers.map(String))];
+      const present = [...groups.flatMap(({ members }) => members), ...ungrouped];
+      const aside = new Set(present.filter((image) => culled.has(image)).map(String));
+      const withheld = present.map(String).filter((image) => hidden.has(image) || aside.has(image));
+      // A hidden group comes back with the first of its images that is unhidden.
+      const listed = { ungrouped, groups: groups.map((group) =>
+        ({ ...group, hidden: group.hidden && group.members.every((image) => hidden.has(String(image))) })) };
+      // A hidden group stays whole, so that it can stay open when the user hides it.
+      const { groups: shown, loose } = narrow(listed, grouping, (image, group) => !aside.has(image) && (group?.hidden || !hidden.has(image)));
       const problems = unread.filter(({ problem }) => problem) // the rest are not image files
         .map((image) => ({ file: String(image.id), reason: image.problem ?? "" }));
-      const loose = ungrouped.filter(isShown).map(String);
-      const asideCount = [...groups.flatMap(({ members }) => members), ...ungrouped]
-        .filter((image) => aside.has(image)).length;
       const covers = await readCovers(collection, shown.flatMap(({ representatives }) => representatives.map(Number)), boxes, how);
-      return { collection, grouping, groups: shown, loose, asideCount, hidden, boxes, problems, decisions, albums, role,
+      return { collection, grouping, groups: shown, loose, listed, aside, hidden, withheld, boxes, problems, decisions, albums, role,
         records: [...unread, ...covers] };
     }
   }

@@ -33,6 +33,12 @@ export async function saveAs(name, accept) {
 }
 
 /**
+ * The dialog makes an empty file at once, which would pass for an export that worked. Never rejects.
+ * @param {FileSystemFileHandle} handle
+ */
+export const removeIfEmpty = (handle) => handle.getFile().then(({ size }) => size === 0 && handle.remove()).catch(() => {});
+
+/**
  * Write parts to a file that `saveAs` gave. The file changes only if all of them come.
  * @param {FileSystemFileHandle} handle
  * @param {AsyncIterable<Uint8Array|Blob>} parts

@@ -1,12 +1,13 @@
 // What the reader can take away: folders of images, tables, data, a page to look at.
 
-import { datasetUrl, samples as listSamples } from "../api/collections.js";
+import { datasetUrl } from "../api/collections.js";
 import { RemoteFile } from "../collection/kept-images.js";
 import { withThemes } from "../collection/themes.js";
 import { t } from "../i18n.js";
 import { reasonOf } from "../reason.js";
+import { exportContents, knownAbout } from "./contents.js";
 import { toCsv } from "./csv.js";
-import { canSaveAs, download, saveAs, writeParts } from "./download.js";
+import { canSaveAs, download, removeIfEmpty, saveAs, writeParts } from "./download.js";
 import { baseName, fileName, FileNames, titleAsName } from "./folder-names.js";
 import { CSV_NAME, folderNames, GROUP_FOLDER } from "./folders.js";
 import { galleryFiles } from "./gallery.js";
@@ -22,7 +23,7 @@ const BYTE_ORDER_MARK = "\uFEFF"; // without it, Excel shows accents as other le
  * @property {(state: {done: number, total: number}) => void} [onProgress] bytes or images
  * @property {string[]} [only] the images to export, if not all
  * @property {string[]} [groups] keys of the groups whose videos go along with `only`
- * @property {() => Promise<{image: number, target: string}[]>} [samples] an archive has these images at
+ * @property {{image: number, target: string}[]} [samples] an archive has these images at
  *   these paths instead of the groups
  * @property {string} [title] what the file is called
  * @property {string} [folder] an archive has `only` in one folder of this name, instead of the groups
@@ -30,8 +31,7 @@ const BYTE_ORDER_MARK = "\uFEFF"; // without it, Excel shows accents as other le
  *   `folder`, the groups' folders are named as on the command line
  * @property {import("../api/collections.js").DatasetQuery} [dataset] what a training set leaves out
  * @property {AbortSignal} [signal]
- * @property {(id: string, error: Error) => void} [onUnreadable] a file that cannot be read any more and
- *   is left out: the id of a chosen image, or the name of a file on the server
+ * @property {(path: string, error: Error) => void} [onUnreadable] a file that cannot be read any more and is left out
  * @property {(path: string, name: string) => void} [onRenamed] a file that has another name in the
  *   archive
  */
@@ -47,13 +47,16 @@ const pause = () => new Promise((resolve) => {
 /** The table as people open it: programs have `--format csv`, which begins with the first column's name. */
 const tableOf = (document) => new Blob([BYTE_ORDER_MARK, toCsv(document)], { type: "text/csv" });
 
+/** What a result document calls these images. */
+const namesOf = (collection, ids) => new Set(ids.map((id) => collection.images?.get(id).path ?? id));
+
 /** The result document. That of a part names no other image, so it lacks the measures of the whole. */
 function documentOf(collection, only) {
-  const whole = collection.toDocument();
+  const whole = collection.toDocument(only);
   if (!only) {
     return whole;
   }
-  const names = new Set(only.map((id) => collection.image(id)?.id));
+  const names = namesOf(collection, only);
   const clusters = [];
   const numbers = whole.clusters.map(({ name, group, description, theme, unclustered, image_ids: all }) => {
     const ids = all.filter((id) => names.has(id));
@@ -66,8 +69,8 @@ function documentOf(collection, only) {
 
 /** @returns {Blob} */
 export function exportCsv(collection, _images, { only } = {}) {
-  const whole = collection.toDocument();
-  const names = new Set(only?.map((id) => collection.image(id)?.id));
+  const whole = collection.toDocument(only);
+  const names = namesOf(collection, only ?? []);
   return tableOf(only ? { ...whole, images: whole.images.filter(({ id }) => names.has(id)), errors: [] } : whole);
 }
 
@@ -104,16 +107,21 @@ function galleryZipParts(_collection, images, options) {
 const filesOf = ({ id, file, path, companions = [] }) => [{ file, path: path ?? id }, ...companions];
 
 /** The files of a one-off result, folder by folder. */
-function* chosenFiles(collection, images, { only, isNumbered }) {
+function* chosenFiles(collection, images, { only, isNumbered, onUnreadable }) {
   const wanted = only && new Set(only);
   for (const [key, name] of folderNames(collection, isNumbered)) {
     const folder = { name, ids: collection.cluster(key)?.ids ?? collection.unclustered };
     const names = new FileNames();
-    for (const image of folder.ids.filter((id) => wanted?.has(id) ?? true).flatMap((id) => images.get(id) ?? [])) {
+    for (const id of folder.ids.filter((one) => wanted?.has(one) ?? true)) {
+      const image = images.get(id);
+      if (!image) {
+        onUnreadable?.(id, new Error("The page does not have it."));
+        continue;
+      }
       const files = filesOf(image);
       const given = names.addAll(files.map(({ path }) => path));
       yield* files.flatMap(({ file, path }, i) => (given[i]
-        ? { name: `${folder.name}/${given[i]}`, path, blob: file, date: new Date(file.lastModified), id: image.id, owner: image.id } : []));
+        ? { name: `${folder.name}/${given[i]}`, path, blob: file, date: new Date(file.lastModified), owner: id } : []));
     }
   }
 }
@@ -122,15 +130,14 @@ const idsOf = (collection) => [...collection.clusters.flatMap((group) => group.i
 
 /** The files of a saved collection, as the server lists them. */
 async function savedFiles(collection, { only, groups = [], isNumbered, signal, onUnreadable }) {
-  const isPart = Boolean(only) || collection.showsHidden;
   const ids = new Set(only ?? idsOf(collection));
-  const files = (await collection.exportFiles(collection.showsHidden || (isPart && groups.length === 0), { signal }))
-    .filter(({ image, group }) => !isPart || (image === null ? !only || groups.includes(String(group)) : ids.has(String(image))));
+  const files = (await collection.exportFiles(only, { signal }))
+    .filter(({ image, group }) => (image === null ? !only || groups.includes(String(group)) : ids.has(String(image))));
   files.forEach(({ image }) => ids.delete(String(image)));
   ids.forEach((id) => onUnreadable?.(collection.images.get(id).path, new Error("The server does not list it.")));
-  const folders = isNumbered ? new Map() : folderNames(collection);
+  const folders = isNumbered ? new Map() : folderNames(collection, false, only);
   return files.map(({ name, target, url, size, mtime, image, group }) => ({
-    name: target.replace(GROUP_FOLDER, (own) => folders.get(group === null ? null : String(group)) ?? own), path: name, id: name, owner: image, blob: new RemoteFile(url, size),
+    name: target.replace(GROUP_FOLDER, (own) => folders.get(group === null ? null : String(group)) ?? own), path: name, owner: image, blob: new RemoteFile(url, size),
     date: new Date((image && collection.images.get(String(image)).record?.taken_at) || mtime * 1000),
   }));
 }
@@ -165,13 +172,13 @@ async function groupFiles(collection, images, options) {
 function sampleFiles(samples, images) {
   const date = new Date();
   return samples.map(({ image, target }) =>
-    ({ id: images.get(String(image)).path, name: target, blob: images.get(String(image)).file, date }));
+    ({ path: images.get(String(image)).path, name: target, blob: images.get(String(image)).file, date }));
 }
 
 /** @returns {AsyncGenerator<Uint8Array|Blob>} the archive in parts, files as they were chosen */
 export async function* exportZipParts(collection, images, options = {}) {
   const { onProgress, signal, onUnreadable, samples } = options;
-  const files = samples ? sampleFiles(await samples(), images) : await groupFiles(collection, images, options);
+  const files = samples ? sampleFiles(samples, images) : await groupFiles(collection, images, options);
   const total = files.reduce((sum, { blob }) => sum + blob.size, 0);
   let done = 0;
   yield* zipParts(files, {
@@ -180,7 +187,7 @@ export async function* exportZipParts(collection, images, options = {}) {
       done += bytes;
       onProgress?.({ done, total });
     },
-    onUnreadable: onUnreadable && (({ id }, error) => onUnreadable(id, error)),
+    onUnreadable: onUnreadable && (({ path }, error) => onUnreadable(path, error)),
   });
 }
 
@@ -211,8 +218,6 @@ const datasetFile = (name, query) => ({ name, async make({ id, grouping }, _imag
   return query.format === "csv" ? new Blob([BYTE_ORDER_MARK, file], { type: "text/csv" }) : file;
 } });
 
-export const DATASET_KINDS = ["training", "labels", "changes", "coco", "fiftyone"];
-
 const KINDS = {
   zip: { extension: "zip", parts: exportZipParts },
   folder: { extension: "zip", parts: galleryZipParts, isGallery: true },
@@ -228,14 +233,16 @@ const KINDS = {
   fiftyone: datasetFile("labels.json", { format: "fiftyone" }),
 };
 
-/** Update a saved collection if need be. Returns options that leave out what the update has found or hidden. */
-async function bringUpToDate(collection, { only = idsOf(collection), sections, samples, signal }) {
-  if (!await collection.updateFor(only, { signal })) {
-    return {};
-  }
-  const seen = new Set(only.filter((id) => collection.showsHidden || !collection.isHidden(id)));
-  return { only: [...seen], sections: sections?.map(({ title, ids }) => ({ title, ids: ids.filter((id) => seen.has(id)) })),
-    samples: samples && (async () => (await samples()).filter(({ image }) => seen.has(String(image)))) };
+/**
+ * The options that give these photos of a request.
+ * @param {import("./contents.js").Request} request @param {Set<string>} held @param {import("./contents.js").Known} known
+ */
+function optionsFor(collection, { isWhole, sections: all }, held, { samples }) {
+  const sections = all.map((section) => ({ ...section, ids: section.ids.filter((id) => held.has(id)) })).filter(({ ids }) => ids.length > 0);
+  const shown = idsOf(collection);
+  const isAll = isWhole && held.size === shown.length && shown.every((id) => held.has(id));
+  return { only: isAll ? undefined : [...held], sections, samples: samples?.filter(({ image }) => held.has(String(image))),
+    groups: [...sections.flatMap(({ key }) => key ?? []), ...(isWhole ? ["null"] : [])] }; // The videos that fit no event have the group null.
 }
 
 /** Such as "Groups 2026-03-14.zip". */
@@ -247,38 +254,53 @@ function suggestedName(kind, title) {
 }
 
 /**
- * Make a file of the result and give it to the reader. Call it straight from a click: where the
- * browser can ask for a place to save, a large archive is written there piece by piece.
- * @param {keyof KINDS} kind "folder" is a gallery's folder in an archive
- * @param {ExportOptions & Partial<import("./gallery.js").GalleryOptions>} [options]
- * @returns {Promise<{name: string, leftOut: string[], renamed: string[], stills: string[], twins: string[]}|null>} null
- *   if the reader closed the dialog; leftOut are images that could not be read any more, renamed such as
- *   "a:b.jpg → a_b.jpg", stills the videos that could not be converted, twins the other files of hidden photos
+ * Bring a saved collection up to date, and decide the contents again: photos may have been hidden since the reader looked.
+ * @param {import("./contents.js").Request} request @param {string[]} promised @param {AbortSignal} [signal]
  */
-export async function exportAs(kind, collection, images, which = {}) {
-  const { parts, make, isGallery } = KINDS[kind];
-  const made = { name: suggestedName(kind, which.title), leftOut: [], renamed: [], stills: [], twins: [] };
-  const options = { ...which, onUnreadable: (id) => made.leftOut.push(id), onStill: (path) => made.stills.push(path),
-    onRenamed: (path, given) => made.renamed.push(`${path} → ${given}`) };
-  if (kind === "training") {
-    options.samples = () => listSamples(collection.id, { ...which.dataset, grouping: collection.grouping.id });
-  }
-  const handle = parts && canSaveAs() && (images.bytes ?? Infinity) > SMALL_BYTES ? await saveAs(made.name, { "application/zip": [".zip"] }) : undefined;
-  if (handle === null) {
-    return null;
-  }
-  if (collection.updateFor && (parts || isGallery)) {
-    Object.assign(options, await bringUpToDate(collection, options));
-    const { twins } = await collection.shots();
-    made.twins = (options.only ?? idsOf(collection)).filter((id) => twins.has(id));
+async function settle(request, collection, images, promised, signal) {
+  const { parts, isGallery } = KINDS[request.kind];
+  if (parts || isGallery) {
+    await collection.updateFor?.(promised, { signal });
   }
   if (!isGallery) {
     await collection.complete?.(); // A saved collection loads its images on demand.
   }
-  if (handle) {
-    await writeParts(handle, parts(collection, images, options));
-    return { ...made, name: handle.name };
+  const known = await knownAbout(collection, request);
+  const { leftOut } = exportContents(collection, images, request, known);
+  return { contents: optionsFor(collection, request, new Set(promised.filter((id) => !leftOut.has(id))), known),
+    withheld: new Map(promised.filter((id) => leftOut.has(id)).map((id) => [id, leftOut.get(id)])) };
+}
+
+/**
+ * Make a file of the result and give it to the reader. Call it straight from a click: where the
+ * browser can ask for a place to save, a large archive is written there piece by piece.
+ * @param {import("./contents.js").Request} request its kind is one of KINDS; "folder" is a gallery's folder in an archive
+ * @param {ExportOptions & Partial<import("./gallery.js").GalleryOptions> & {promised: string[]}} how promised: the
+ *   photos that the reader expects; the file has no others
+ * @returns {Promise<{name: string, withheld: Map<string, import("./contents.js").Reason>, leftOut: string[], renamed: string[],
+ *   stills: string[]}|null>} null if the reader closed the dialog; withheld are promised photos that may not leave any more,
+ *   leftOut the files that could not be read, renamed such as "a:b.jpg → a_b.jpg", stills the videos that could not be converted
+ */
+export async function exportAs(request, collection, images, { promised, ...how }) {
+  const { parts, make } = KINDS[request.kind];
+  const name = suggestedName(request.kind, how.title);
+  const handle = parts && canSaveAs() && (images.bytes ?? Infinity) > SMALL_BYTES ? await saveAs(name, { "application/zip": [".zip"] }) : undefined;
+  if (handle === null) {
+    return null;
   }
-  download(await (parts ? archiveOf(parts(collection, images, options)) : make(collection, images, options)), made.name);
-  return made;
+  try {
+    const { contents, withheld } = await settle(request, collection, images, promised, how.signal);
+    const made = { name: handle?.name ?? name, withheld, leftOut: [], renamed: [], stills: [] };
+    const options = { ...how, ...contents, dataset: request.dataset, onUnreadable: (path) => made.leftOut.push(path),
+      onStill: (path) => made.stills.push(path), onRenamed: (path, given) => made.renamed.push(`${path} → ${given}`) };
+    if (handle) {
+      await writeParts(handle, parts(collection, images, options));
+    } else {
+      download(await (parts ? archiveOf(parts(collection, images, options)) : make(collection, images, options)), name);
+    }
+    return made;
+  } catch (error) {
+    await (handle && removeIfEmpty(handle));
+    throw error;
+  }
 }

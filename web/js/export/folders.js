@@ -1,5 +1,6 @@
 // The folders of an archive: named as the page names the groups, or numbered as the command line does it.
 
+import { groupKeysOf } from "../collection/kept-state.js";
 import { t } from "../i18n.js";
 import { eventFolderNames } from "./event-folders.js";
 import { distinctNames, folderName, titleAsName, UNCLUSTERED } from "./folder-names.js";
@@ -25,11 +26,12 @@ function numberedNames(collection) {
 /**
  * @param {any} collection a saved one or a result
  * @param {boolean} [isNumbered]
+ * @param {string[]} [ids] the photos to export. Those that a collection does not show may be in further groups.
  * @returns {Map<string|null, string>} by the group's key; null for the photos that are in none
  */
-export function folderNames(collection, isNumbered) {
+export function folderNames(collection, isNumbered, ids) {
   /** @type {import("../collection/group.js").Group[]} */
-  const groups = collection.clusters;
+  const groups = (collection.showing?.(ids) ?? collection).clusters;
   const titles = [...groups.map(({ title }) => title), t(collection.byEvent ? "byEvent.alone" : "wall.alone")];
   /** @type {string[]} */
   const names = isNumbered ? numberedNames(collection)
@@ -46,13 +48,15 @@ export function folderNames(collection, isNumbered) {
  */
 export async function foldersOf(collection, ids, { folder, isNumbered }) {
   /** @type {import("../api/collections.js").ExportFile[]|undefined} */
-  const listed = isNumbered && !folder ? await collection.exportFiles?.(collection.showsHidden) : undefined;
+  const listed = isNumbered && !folder ? await collection.exportFiles?.(ids) : undefined;
   const names = listed ? new Map(listed.map(({ group, target }) => [group === null ? null : String(group), GROUP_FOLDER.exec(target)?.[0] ?? ""]))
-    : folderNames(collection, isNumbered && !folder);
+    : folderNames(collection, isNumbered && !folder, ids);
+  const { clusters } = collection.showing?.(ids) ?? collection;
+  const keys = groupKeysOf(clusters, []);
   /** @type {Map<string, string[]>} */
   const folders = new Map();
   for (const id of ids) {
-    const name = folder ? titleAsName(folder) : names.get(collection.clusterOf(id)) ?? "";
+    const name = folder ? titleAsName(folder) : names.get(keys.get(id) ?? null) ?? "";
     folders.get(name)?.push(id) ?? folders.set(name, [id]);
   }
   return [...folders].map(([name, members]) => ({ name, ids: members }));

@@ -51,16 +51,16 @@ export class Dock {
   /** Open the export dialog for photos or groups. Albums and searches are sent as galleries at first. @param {Target} target */
   export(target) {
     const { actions, place, ids, groups, shown } = target;
-    const contents = groups.length === 0 ? { ids: inViewOrder(ids, shown) } : { groups };
-    return openExport(actions, this.exports, { title: titleOf(target), ...contents, kind: place === "view" && groups.length === 0 ? "gallery" : "zip" });
+    const contents = groups.length === 0 ? { ids: inViewOrder(ids, shown), album: place === "view" ? shown.album : undefined } : { groups };
+    return openExport(actions, this.exports, { title: titleOf(target), ...contents, isSelection: place === "selection",
+      kind: place === "view" && groups.length === 0 ? "gallery" : "zip" });
   }
 
-  /** The same for the selection, or else the open group, or else everything. */
+  /** The same for the open group, or else everything. A selection has its own button. */
   exportShown() {
     const actions = this.#actions;
-    const { selection, route: { place: { group } } } = actions;
-    return selection.size > 0 ? this.export(targetOf(actions, "selection", selection))
-      : openExport(actions, this.exports, group === null ? {} : { groups: [group], title: actions.titleOf(group) });
+    const { group } = actions.route.place;
+    return openExport(actions, this.exports, group === null ? {} : { groups: [group], title: actions.titleOf(group) });
   }
 
   /** @param {string} id */

@@ -26,20 +26,24 @@ async function showLeaks({ id }, saveTable) {
   ], { className: "dataset-sheet" });
 }
 
-/** @type {WeakMap<KeptCollection, {drop_leaks: boolean, drop_duplicates: boolean}>} so that all files of one export agree */
+/** @type {WeakMap<KeptCollection, {drop_leaks: boolean, drop_duplicates: boolean, drop_hidden_twins: boolean}>} so that all files of one export agree */
 const chosenOptions = new WeakMap();
 
 /**
  * @param {KeptCollection} collection
  * @param {(kind: string) => void} run closes the dialog, and exports
+ * @param {() => void} onChange
  * @returns {{node: HTMLElement, options: api.DatasetQuery, prepare: () => void}} `prepare` is for when the node is first shown
  */
-export function datasetOptions(collection, run) {
-  const options = chosenOptions.get(collection) ?? { drop_leaks: false, drop_duplicates: false };
+export function datasetOptions(collection, run, onChange) {
+  const options = chosenOptions.get(collection) ?? { drop_leaks: false, drop_duplicates: false, drop_hidden_twins: true };
   chosenOptions.set(collection, options);
   /** @type {(name: keyof typeof options, words: string) => HTMLElement} */
   const check = (name, words) => element("label", { className: "check" },
-    element("input", { type: "checkbox", checked: options[name], onchange: () => { options[name] = !options[name]; } }), t(words));
+    element("input", { type: "checkbox", checked: options[name], onchange: () => {
+      options[name] = !options[name];
+      onChange();
+    } }), t(words));
   const problem = problemLine();
   const node = element("div", { className: "export-options" }, check("drop_duplicates", "export.dropDuplicates"));
   /** @type {Promise<unknown>|undefined} */

@@ -2,12 +2,12 @@
 
 import { criterionName } from "../collection/criterion.js";
 import { OTHER_THEME } from "../collection/themes.js";
-import { DATASET_KINDS } from "../export/export.js";
+import { byReason, DATASET_KINDS, exportContents, GALLERY_KINDS, knownAbout, NOTHING_KNOWN } from "../export/contents.js";
 import { foldersOf } from "../export/folders.js";
-import { screenshotsAmong, straysAmong } from "../export/strays.js";
 import { plural, t } from "../i18n.js";
-import { button, element } from "./element.js";
+import { button, element, refill } from "./element.js";
 import { datasetOptions } from "./export-datasets.js";
+import { namesText } from "./export-progress.js";
 import { icon } from "./icons.js";
 import { picture } from "./picture.js";
 import { ALONE } from "./route.js";
@@ -15,8 +15,7 @@ import { openSheet, problemLine } from "./sheet.js";
 import { VirtualGrid } from "./virtual-grid.js";
 
 const MAIN_KINDS = ["zip", "gallery", "csv"];
-const PHOTO_KINDS = ["zip", "gallery", "folder"]; // They hold the photos, which can be unticked.
-const GALLERY_KINDS = ["gallery", "folder"];
+const PRIVATE = ["hidden", "twins", "aside"]; // The page may not show these, so they get no tile until they are asked for.
 const MANY = 200; // With more images, the pictures of one file are too small for a large screen.
 const FOLDER_PX = 48;
 
@@ -26,16 +25,15 @@ const FOLDER_PX = 48;
  * @property {string} [title] of the gallery and the file, which the user can change
  * @property {string[]} [ids] the images, in order. With a title, an archive has them in one folder of that name.
  * @property {string[]} [groups] the keys of whole groups: an archive then has their folders and videos
+ * @property {number} [album] the album whose images `ids` are
+ * @property {boolean} [isSelection]
  * @property {"gallery"|"zip"} [kind] what is chosen at first
  */
 
 /** @type {(properties: object) => HTMLInputElement} */
 const input = (properties) => /** @type {HTMLInputElement} */ (element("input", properties));
 
-/** A sentence for each count that is not 0. @param {Record<string, number>} counts */
-const sentences = (counts) => Object.entries(counts).flatMap(([key, count]) => (count ? plural(`export.${key}`, count) : [])).join(" ");
-
-/** @param {any} images @param {Set<string>} leftOut @param {() => void} onChange */
+/** @param {any} images @param {Set<string>} leftOut @param {(id: string) => void} onChange */
 export function tickGrid(images, leftOut, onChange) {
   const grid = new VirtualGrid();
   grid.configure({
@@ -48,7 +46,7 @@ export function tickGrid(images, leftOut, onChange) {
         if (!leftOut.delete(id)) {
           leftOut.add(id);
         }
-        onChange();
+        onChange(id);
       } }))),
     mark: (cell, id) => {
       /** @type {HTMLInputElement} */ (cell.querySelector("input")).checked = !leftOut.has(id);
@@ -69,31 +67,38 @@ function folderList(images) {
 }
 
 /**
- * A section for each group. Their `ids` are read again once the images' details are loaded, which sorts events by date.
- * @param {import("./actions.js").Actions} actions @param {string[]} keys @returns {import("../export/gallery.js").Section[]}
+ * A section for each group, with the photos that the page leaves out of it at the end.
+ * @param {import("./actions.js").Actions} actions @param {string[]} [keys] without them, all groups
+ * @returns {import("../export/contents.js").Section[]}
  */
-const sectionsOf = (actions, keys) => keys.map((key) => ({
-  title: key === ALONE ? OTHER_THEME[actions.collection.language] : actions.titleOf(key),
-  get ids() {
-    return actions.collection.cluster(key)?.hidden && !actions.collection.showsHidden ? [] : actions.idsOf(key) ?? [];
-  },
-}));
+function sectionsOf(actions, keys) {
+  const { collection } = actions;
+  /** @type {{clusters: import("../collection/group.js").Group[], unclustered: string[]}} */
+  const { clusters, unclustered } = collection.showing?.(collection.withheld) ?? collection;
+  const groups = new Map(clusters.map((group) => [group.key, group]));
+  return (keys ?? [...groups.keys(), ALONE]).map((key) => ({ key,
+    title: key === ALONE ? OTHER_THEME[collection.language] : actions.idsOf(key) ? actions.titleOf(key) : groups.get(key)?.title ?? "",
+    ids: [...new Set([...actions.idsOf(key) ?? [], ...(key === ALONE ? unclustered : groups.get(key)?.ids ?? [])])] }));
+}
 
 class ExportDialog {
+  #actions;
   #collection;
   #images;
   #progress;
   #scope;
-  #sections;
-  /** @type {Set<string>} */
-  #leftOut = new Set();
+  /** @type {import("../export/contents.js").Section[]} */
+  #sections = [];
   /** @type {string[]} */
-  #strays = [];
-  /** @type {string[]} The screenshots beside the photos. An archive of groups keeps them, but a gallery is for sending. */
-  #screenshots = [];
-  #isForSending = false;
-  /** @type {{shots: string[][], twins: Set<string>}} */
-  #known = { shots: [], twins: new Set() };
+  #hiddenInAlbum = [];
+  /** @type {Map<string, import("../export/contents.js").Reason>} */
+  #choices = new Map();
+  #known = NOTHING_KNOWN;
+  /** @type {import("../export/contents.js").Contents} */
+  #contents = { ids: [], leftOut: new Map(), unreadable: [] };
+  /** @type {Set<string>} */
+  #unticked = new Set();
+  #loads = 0;
   #draws = 0;
   #isLoaded = false;
   #name = input({ className: "input", type: "text", id: "export-title", autocomplete: "off", placeholder: t("export.untitled"),
@@ -102,7 +107,7 @@ class ExportDialog {
   #showsNames = input({ type: "checkbox" });
   #isNumbered = input({ type: "checkbox", onchange: () => this.#draw() });
   #namesLine = element("label", { className: "check" }, this.#showsNames, t("export.showNames"));
-  #warning = element("p", { className: "notice warn", role: "status", hidden: true });
+  #leftOut = element("div", { className: "notice warn export-left-out", role: "status", hidden: true });
   #about = element("p", { className: "hint" });
   #count = element("span", { className: "export-count", role: "status" });
   #submit = button("button primary", [icon("download", 18), t("edit.download")], null, { type: "submit", disabled: true });
@@ -118,33 +123,36 @@ class ExportDialog {
   /** @param {import("./actions.js").Actions} actions @param {import("./export-progress.js").ExportProgress} progress @param {Scope} scope */
   constructor(actions, progress, scope) {
     const { collection, images } = actions;
-    const { title = "", ids, groups = ids ? undefined : [...collection.clusters.map((/** @type {{key: string}} */ { key }) => key), ALONE] } = scope;
+    const { title = "", ids } = scope;
     const isWhole = !ids && !scope.groups;
+    this.#actions = actions;
     this.#collection = collection;
     this.#images = images;
     this.#progress = progress;
-    this.#scope = { isWhole, isOneFolder: Boolean(title && ids), title,
-      groups: groups && isWhole ? [...groups, "null"] : groups }; // The videos that fit no event have the group null.
-    this.#sections = groups ? sectionsOf(actions, groups) : [{ title, ids: ids ?? [] }];
+    this.#scope = { ...scope, isWhole, isOneFolder: Boolean(title && ids), title };
+    this.#readSections();
     this.#name.value = title || (isWhole && collection.name) || "";
     this.#numbersLine = element("label", { className: "check" }, this.#isNumbered,
       t(this.#scope.isOneFolder ? "export.numbered" : collection.byEvent ? "export.datedFolders" : "export.numberedFolders"));
     this.#folders = folderList(images);
-    this.#grid = tickGrid(images, this.#leftOut, () => this.#draw());
+    this.#grid = tickGrid(images, this.#unticked, (id) => this.#toggle(id));
     this.#photos = /** @type {HTMLDetailsElement} */ (element("details", { className: "export-photos" },
       element("summary", {}, t("export.choosePhotos")), element("div", { className: "export-tiles" }, this.#grid)));
-    this.#dataset = datasetOptions(collection, (kind) => this.#run(kind));
+    this.#dataset = datasetOptions(collection, (kind) => this.#run(kind), () => this.#loadAnew());
     this.#form = /** @type {HTMLFormElement} */ (element("form", { onsubmit: (/** @type {Event} */ event) => {
       event.preventDefault();
       this.#run(this.#kind);
     } }, this.#kinds(scope.kind ?? "zip"), this.#about, this.#nameLine,
     element("div", { className: "export-folders", tabIndex: 0, role: "group", "aria-label": t("export.kind.zip") }, this.#folders),
-    this.#warning, this.#problem.node, this.#photos, this.#namesLine, this.#numbersLine, this.#dataset.node,
+    this.#leftOut, this.#problem.node, this.#photos, this.#namesLine, this.#numbersLine, this.#dataset.node,
     element("div", { className: "sheet-buttons" }, this.#count, this.#submit)));
     const by = isWhole && collection.grouping ? criterionName(collection.grouping.settings) : title;
-    this.#dialog = openSheet(by ? t("export.of", { title: by }) : t("edit.export"), [this.#form], { className: "export" });
-    this.#draw();
-    this.#problem.attempt(() => this.#load());
+    const heading = by ? t("export.of", { title: by }) : t(scope.isSelection ? "export.ofSelection" : "edit.export");
+    this.#dialog = openSheet(heading, [this.#form], { className: "export" });
+    const life = new AbortController();
+    this.#dialog.addEventListener("close", () => life.abort());
+    collection.addEventListener("change", () => this.#load(), { signal: life.signal });
+    this.#load();
   }
 
   /** @param {string} wanted */
@@ -156,9 +164,8 @@ class ExportDialog {
     const more = [gallery === "gallery" ? "folder" : "gallery", "json", ...(isWhole && canReview ? ["classifier"] : []),
       ...(isWhole && address && !byEvent ? DATASET_KINDS : [])];
     const onchange = () => {
-      this.#photos.open ||= this.#kind !== "zip";
-      this.#followKind();
-      this.#draw();
+      this.#photos.open ||= GALLERY_KINDS.includes(this.#kind);
+      return DATASET_KINDS.includes(this.#kind) || this.#known.samples || !this.#isLoaded ? this.#loadAnew() : this.#arrange();
     };
     const radios = (/** @type {string[]} */ kinds) => element("div", { className: "export-kinds" }, ...kinds.map((value) =>
       element("label", { className: "check" },
@@ -176,66 +183,106 @@ class ExportDialog {
     return this.#sections.flatMap((section) => section.ids);
   }
 
-  get #ticked() {
-    return PHOTO_KINDS.includes(this.#kind) ? this.#all.filter((id) => !this.#leftOut.has(id)) : this.#all;
+  get #request() {
+    return { kind: this.#kind, sections: this.#sections, choices: this.#choices, isWhole: this.#scope.isWhole, dataset: this.#dataset.options };
   }
 
-  /** The ticked images that a gallery leaves out for a better file of the same shot. */
-  get #repeats() {
-    const left = new Set(GALLERY_KINDS.includes(this.#kind) ? this.#ticked : []);
-    return new Set(this.#known.shots.flatMap((shot) => shot.filter((id) => left.has(id)).slice(1)));
+  #readSections() {
+    const { title, ids, groups } = this.#scope;
+    this.#sections = ids ? [{ title, ids: [...new Set([...ids, ...this.#hiddenInAlbum])] }] : sectionsOf(this.#actions, groups);
   }
 
-  async #load() {
-    const [collection, images] = [this.#collection, this.#images];
-    await (this.#all.length > MANY ? collection.complete?.() : collection.loadImages?.(this.#all));
-    this.#known = await collection.shots?.() ?? this.#known;
-    const listed = (/** @type {string} */ id) => ({ id, path: images.get(id)?.path ?? id,
-      tags: images.get(id)?.record?.tags ?? collection.image(id)?.tags?.map((/** @type {{name: string}} */ tag) => tag.name) ?? [] });
-    const groups = this.#sections.map((section) => section.ids.map(listed));
-    const strays = new Set(straysAmong(groups).map(({ id }) => id));
-    this.#strays = [...strays];
-    this.#screenshots = screenshotsAmong(groups.flat()).map(({ id }) => id).filter((id) => !strays.has(id) && !this.#known.twins.has(id));
-    [...this.#strays, ...this.#all.filter((id) => this.#known.twins.has(id))].forEach((id) => this.#leftOut.add(id));
-    this.#photos.open ||= this.#leftOut.size > 0 || this.#kind !== "zip" || this.#sections.length === 1;
-    this.#isLoaded = true;
-    this.#followKind();
+  /** Nothing can be exported until it is known what must stay out. */
+  #loadAnew() {
+    this.#isLoaded = false;
+    return this.#load();
+  }
+
+  #load() {
+    const [collection, { album }, turn] = [this.#collection, this.#scope, ++this.#loads];
+    this.#readSections();
+    this.#draw();
+    return this.#problem.attempt(async () => {
+      const [known, hidden] = await Promise.all([knownAbout(collection, this.#request), album ? collection.hiddenIn(album) : [],
+        this.#all.length > MANY ? collection.complete?.() : collection.loadImages?.(this.#all)]);
+      if (turn === this.#loads) {
+        [this.#known, this.#hiddenInAlbum, this.#isLoaded] = [known, hidden, true];
+        this.#readSections(); // The images' details sort events by date.
+        this.#arrange();
+        this.#photos.open ||= GALLERY_KINDS.includes(this.#kind) || this.#sections.length === 1 || this.#unticked.has(this.#grid.items[0]);
+      }
+    });
+  }
+
+  /** Draw, and put the unticked photos first, right below the sentences about them. */
+  #arrange() {
+    this.#draw();
+    const seen = new Set(this.#scope.ids);
+    const hasTile = (/** @type {string} */ id) => seen.has(id) || this.#choices.has(id) || !this.#collection.isWithheld?.(id);
+    this.#grid.items = [...new Set([...this.#unticked, ...this.#all])].filter(hasTile);
+  }
+
+  /** @param {string} id */
+  #toggle(id) {
+    if (!this.#contents.leftOut.has(id)) {
+      this.#choices.set(id, "unticked");
+      this.#draw();
+    } else {
+      this.#include([id]);
+    }
+  }
+
+  /** Overrule whatever leaves these photos out now. @param {string[]} ids */
+  #include(ids) {
+    ids.forEach((id) => this.#choices.delete(id));
+    const { leftOut } = exportContents(this.#collection, this.#images, this.#request, this.#known);
+    for (const id of ids) {
+      const reason = leftOut.get(id);
+      reason && this.#choices.set(id, reason);
+    }
     this.#draw();
   }
 
-  /** Unticks the screenshots for a gallery, and ticks them again for another kind. */
-  #followKind() {
-    if (!this.#isLoaded) {
-      return;
-    }
-    if (this.#isForSending !== GALLERY_KINDS.includes(this.#kind)) {
-      this.#isForSending = !this.#isForSending;
-      this.#screenshots.forEach((id) => (this.#isForSending ? this.#leftOut.add(id) : this.#leftOut.delete(id)));
-    }
-    this.#grid.items = [...new Set([...this.#leftOut, ...this.#all])]; // The unticked come first, right below the sentence about them.
-    this.#grid.markAll();
+  /** A line for each reason, so that the numbers add up. */
+  #drawLeftOut() {
+    const { leftOut, unreadable } = this.#contents;
+    const include = (/** @type {string[]} */ ids) => button("button small", plural("export.include", ids.length), () => {
+      this.#include(ids);
+      this.#arrange();
+      this.#photos.open = true;
+      this.#photos.querySelector("summary")?.focus();
+    });
+    const lines = byReason(leftOut).map(({ why, ids }) => element("p", { "data-why": why },
+      element("span", {}, plural(`export.left.${why}`, ids.length)), PRIVATE.includes(why) && !this.#photos.hidden && include(ids)));
+    refill(this.#leftOut, [...lines, unreadable.length > 0 && element("p", { "data-why": "unreadable" },
+      plural("export.left.unreadable", unreadable.length, { names: namesText(unreadable) }))]);
+    this.#leftOut.hidden = leftOut.size + unreadable.length === 0;
   }
 
   #draw() {
-    const [kind, ticked, leftOut] = [this.#kind, this.#ticked, this.#leftOut];
-    const [isZip, hasPhotos, isDataset] = [kind === "zip", PHOTO_KINDS.includes(kind), DATASET_KINDS.includes(kind)];
-    const nClips = kind === "gallery" ? ticked.filter((id) => this.#images.get(id)?.duration).length : 0;
-    this.#warning.textContent = sentences({ strays: [...this.#strays, ...this.#screenshots].filter((id) => leftOut.has(id)).length,
-      twins: [...leftOut].filter((id) => this.#known.twins.has(id)).length });
-    this.#warning.hidden = !hasPhotos || !this.#warning.textContent;
-    this.#about.textContent = `${t(`export.about.${kind}`)} ${sentences({ stills: nClips, repeats: this.#repeats.size })}`;
-    this.#nameLine.hidden = isZip ? !this.#scope.isOneFolder : !hasPhotos;
+    const kind = this.#kind;
+    const [isZip, isGallery, isDataset] = [kind === "zip", GALLERY_KINDS.includes(kind), DATASET_KINDS.includes(kind)];
+    this.#contents = exportContents(this.#collection, this.#images, this.#request, this.#known);
+    const { ids, leftOut, unreadable } = this.#contents;
+    this.#unticked.clear();
+    leftOut.forEach((_, id) => this.#unticked.add(id));
+    this.#grid.markAll();
+    const nClips = kind === "gallery" ? ids.filter((id) => this.#images.get(id)?.duration).length : 0;
+    this.#about.textContent = `${t(`export.about.${kind}`)} ${nClips ? plural("export.stills", nClips) : ""}`;
+    this.#nameLine.hidden = isZip ? !this.#scope.isOneFolder : !isGallery;
     this.#numbersLine.hidden = /** @type {HTMLElement} */ (this.#folders.parentElement).hidden = !isZip;
-    this.#namesLine.hidden = isZip || !hasPhotos;
-    this.#photos.hidden = !hasPhotos;
+    this.#namesLine.hidden = !isGallery;
+    this.#photos.hidden = isDataset || kind === "classifier";
     this.#dataset.node.hidden = !isDataset;
-    this.#count.textContent = plural("export.ticked", this.#all.length, { ticked: ticked.length });
-    this.#submit.toggleAttribute("disabled", ticked.length === 0 || !this.#isLoaded);
+    this.#drawLeftOut();
+    this.#count.textContent = plural(unreadable.length > 0 ? "export.tickedFiles" : "export.ticked",
+      ids.length + leftOut.size + unreadable.length, { ticked: ids.length });
+    this.#submit.toggleAttribute("disabled", ids.length === 0 || !this.#isLoaded);
     if (isDataset) {
       this.#dataset.prepare();
     }
     if (isZip) {
-      this.#drawFolders(ticked).catch(() => {}); // The export itself reports what the server refuses.
+      this.#drawFolders(ids).catch(() => {}); // The export itself reports what the server refuses.
     }
   }
 
@@ -256,15 +303,9 @@ class ExportDialog {
 
   /** @param {string} kind */
   #run(kind) {
-    const { isWhole, groups } = this.#scope;
-    const ticked = this.#ticked;
-    const dropped = new Set([...this.#leftOut, ...this.#repeats]);
     this.#dialog.close();
-    this.#progress.run(kind, this.#collection, this.#images, { ...this.#naming, groups, dataset: this.#dataset.options,
+    this.#progress.run({ ...this.#request, kind }, this.#collection, this.#images, { ...this.#naming, promised: this.#contents.ids,
       title: this.#name.value.trim() || (GALLERY_KINDS.includes(kind) ? t("export.untitled") : undefined),
-      only: isWhole && ticked.length === this.#all.length ? undefined : ticked,
-      sections: this.#sections.map((section) => ({ ...section, ids: section.ids.filter((id) => !dropped.has(id)) }))
-        .filter((section) => section.ids.length > 0),
       showsNames: this.#showsNames.checked });
   }
 }

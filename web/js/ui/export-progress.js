@@ -1,16 +1,25 @@
 // The bar that says how far an export is, with a button to stop it.
 
+import { byReason } from "../export/contents.js";
 import { exportAs } from "../export/export.js";
+import { isCancellation } from "../failure.js";
 import { plural, t } from "../i18n.js";
 import { button, element } from "./element.js";
 import { icon } from "./icons.js";
 import { say } from "./live.js";
+import { reportFailure } from "./notice-list.js";
+
+const MAX_NAMES = 10;
+
+/** "a.jpg, b.jpg", and how many more there are. @param {string[]} names */
+export const namesText = (names) =>
+  [names.slice(0, MAX_NAMES).join(", "), names.length > MAX_NAMES && plural("choose.more", names.length - MAX_NAMES)].filter(Boolean).join(" ");
 
 /** @param {NonNullable<Awaited<ReturnType<typeof exportAs>>>} made */
-function outcome({ name, leftOut, renamed, stills, twins }) {
+function outcome({ name, withheld, leftOut, renamed, stills }) {
   return [t("edit.exported", { name }),
-    leftOut.length > 0 && plural("edit.leftOut", leftOut.length, { first: leftOut[0] }),
-    twins.length > 0 && plural("export.twinsSent", twins.length),
+    leftOut.length > 0 && plural("edit.leftOut", leftOut.length, { names: namesText(leftOut) }),
+    ...byReason(withheld).map(({ why, ids }) => plural(`export.left.${why}`, ids.length)),
     stills.length > 0 && plural("export.unconverted", stills.length),
     renamed.length > 0 && plural("edit.otherNames", renamed.length, { first: renamed[0] }),
   ].filter(Boolean).join(" ");
@@ -30,20 +39,21 @@ export class ExportProgress {
 
   /**
    * Make a file as `exportAs` does, unless one is being made.
-   * @param {any} kind @param {any} collection @param {any} images @param {Parameters<typeof exportAs>[3]} [which]
+   * @param {import("../export/contents.js").Request} request @param {any} collection @param {any} images
+   * @param {Parameters<typeof exportAs>[3]} how
    */
-  async run(kind, collection, images, which = {}) {
+  async run(request, collection, images, how) {
     if (this.#abort) {
       return;
     }
     const signal = this.start(t("edit.exporting"));
     try {
-      const made = await exportAs(kind, collection, images, { ...which, signal,
+      const made = await exportAs(request, collection, images, { ...how, signal,
         onProgress: (/** @type {{done: number, total: number}} */ progress) => this.update(progress) });
       this.end(made ? outcome(made) : "");
     } catch (error) {
-      const { name, message } = /** @type {Error} */ (error);
-      this.end(name === "AbortError" ? t("edit.exportCancelled") : t("edit.exportFailed", { why: message }));
+      this.end(isCancellation(error) ? t("edit.exportCancelled") : "");
+      reportFailure(error, { what: t("edit.exportFailed") });
     }
   }
 

@@ -45,8 +45,9 @@ export function photoGrid(actions, { open, captions = false, maxRows, keepsShape
   const { selection } = actions;
   const grid = new VirtualGrid();
   const caption = (id) => (captions ? actions.captionOf(id) : "");
+  const noteOf = (id) => (actions.collection.isAside?.(id) ? t("cleanUp.isAside") : ""); // Only albums list such photos.
   const nameOf = (id) =>
-    [actions.images.get(id)?.path ?? id, (describe ?? caption)(id)].filter(Boolean).join(", ");
+    [actions.images.get(id)?.path ?? id, (describe ?? caption)(id), noteOf(id)].filter(Boolean).join(", ");
   grid.className = keepsShapes ? "photos shaped" : "photos";
   grid.configure({
     role: "listbox",
@@ -67,6 +68,7 @@ export function photoGrid(actions, { open, captions = false, maxRows, keepsShape
       const selected = selection.kind === "image" && selection.has(id);
       cell.classList.toggle("selected", selected);
       cell.setAttribute("aria-selected", selected);
+      cell.dataset.note = noteOf(id);
       cell.setAttribute("aria-label", nameOf(id)); // it may have become known since
     },
   });

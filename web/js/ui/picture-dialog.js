@@ -28,7 +28,7 @@ export function showPicture(actions, id, ids, words = "") {
   const listed = new Set(actions.shown().ids);
   const remaining = () => {
     const now = new Set(actions.shown().ids);
-    return ids.filter((one) => (listed.has(one) ? now.has(one) : collection.showsHidden || !collection.isHidden?.(one)));
+    return ids.filter((one) => (listed.has(one) ? now.has(one) : !collection.isHidden?.(one)));
   };
   collection.addEventListener("change", () => viewer.update(remaining()), { signal });
   actions.addEventListener("shown", () => viewer.update(remaining()), { signal });

@@ -2,6 +2,7 @@
 
 import { plural, t } from "../i18n.js";
 import { Actions } from "./actions.js";
+import { hiddenLink } from "./albums/lists.js";
 import { ClusterView } from "./cluster-view.js";
 import { ClusterWall } from "./cluster-wall.js";
 import { resultBar } from "./collection/library-bar.js";
@@ -15,14 +16,6 @@ import { ALONE } from "./route.js";
 import { listenForKeys } from "./shortcuts.js";
 
 const WALL = { group: null, image: null };
-
-/** Hidden images can be looked at, to show them again. */
-export function hiddenSwitch(collection) {
-  return collection.hiddenCount > 0 && button("jump hidden-switch", plural("kept.hiddenCount", collection.hiddenCount), async () => {
-    await collection.toggleHidden();
-    document.querySelector(".hidden-switch")?.focus();
-  }, { "aria-pressed": collection.showsHidden });
-}
 
 /** Sends `restart` when the user starts over, and `settings` for the Settings of a result. */
 export class Results extends HTMLElement {
@@ -176,7 +169,7 @@ export class Results extends HTMLElement {
     this.classList.toggle("pending", isPending);
     this.#title?.replaceChildren(summaryOf(this.#actions), " ",
       collection.errors.length ? element("small", {}, plural("wall.errors", collection.errors.length)) : "");
-    refill(this.#jumps, [hiddenSwitch(collection),
+    refill(this.#jumps, [hiddenLink(collection),
       collection.asideCount > 0 && collection.role !== "view" && button("jump", plural("kept.asideCount", collection.asideCount),
         () => location.assign(`#${collection.address}/clean-up`)),
     ]);

@@ -1,10 +1,10 @@
-// <ic-album>: the photos of an album, with suggestions for it; or the favourites or the videos.
+// <ic-album>: the photos of an album, with suggestions for it; or the favourites, the videos or the hidden photos.
 
 import { t } from "../../i18n.js";
 import { inViewOrder } from "../action-table.js";
 import { CollectionView, viewOf } from "../collection/collection-view.js";
 import { dropOn } from "../drag.js";
-import { button, element } from "../element.js";
+import { button, element, refill } from "../element.js";
 import { icon } from "../icons.js";
 import { menuItem } from "../menu.js";
 import { focusedIn, photoGrid } from "../photo-grid.js";
@@ -29,6 +29,7 @@ export class AlbumView extends CollectionView {
   #loads = 0;
   #title = element("h2", { className: "cluster-title", tabIndex: -1, ondblclick: () => this.#rename() });
   #facts = element("p", { className: "hint" });
+  #unhiding = element("p", { className: "unhiding", hidden: true });
   #empty = element("p", { className: "view-empty" });
   #suggestions = element("section", { className: "place suggested", hidden: true, "aria-labelledby": "suggested-title" });
   /** @type {import("../virtual-grid.js").VirtualGrid|undefined} */
@@ -78,7 +79,8 @@ export class AlbumView extends CollectionView {
     }
     const records = await this.client.allImages(id, this.#list.filter, how);
     this.whole.images.learn(records);
-    return this.whole.byDate(records.map((image) => String(image.id)).filter((image) => this.whole.has(image)), "newest");
+    const ids = records.map((image) => String(image.id));
+    return this.whole.byDate(ids.filter((image) => (this.#key === "hidden" ? this.whole.isHidden(image) : this.whole.has(image))), "newest");
   }
 
   /** @param {number} turn */
@@ -111,7 +113,7 @@ export class AlbumView extends CollectionView {
         "aria-label": t(this.#list ? "tabs.photos" : "tabs.albums") }, icon("back")),
       element("div", { className: "cluster-names" }, this.#title, this.#facts),
       this.viewButtons({ room: [1, 3], moreItems: () => this.#menuItems() })),
-    this.#empty, this.#grid, this.#suggestions);
+    this.#unhiding, this.#empty, this.#grid, this.#suggestions);
     this.#write();
     this.#drawSuggestions();
   }
@@ -125,8 +127,20 @@ export class AlbumView extends CollectionView {
     if (this.#grid) {
       this.#grid.hidden = ids.length === 0;
       this.#grid.items = ids;
+      this.#grid.markAll();
     }
+    this.#drawUnhiding();
     this.actions.noteShown();
+  }
+
+  /** Single photos are unhidden by selecting them; a hidden group has no card to select. */
+  #drawUnhiding() {
+    const { whole } = this;
+    this.#unhiding.hidden = this.#key !== "hidden" || !this.actions.canEdit || this.#ids.length === 0;
+    refill(this.#unhiding, this.#unhiding.hidden ? [] : [
+      button("button small", t("albums.unhideAll"), () => whole.hide(this.#ids, false)),
+      ...whole.state.groups.filter(({ hidden }) => hidden).map(({ key }) =>
+        button("button small", t("albums.unhideGroup", { title: this.actions.titleOf(key) }), () => whole.mark([key], "hide", false)))]);
   }
 
   #drawSuggestions() {

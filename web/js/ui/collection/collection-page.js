@@ -332,7 +332,7 @@ export class CollectionPage extends HTMLElement {
     const isReadOnly = collection?.isReadOnly ?? false;
     this.classList.toggle("read-only", isReadOnly);
     this.#bar.facts.textContent = collection === null ? ""
-      : [countText(collection.count, collection.videoIds.size), isReadOnly && t("kept.readOnly")]
+      : [countText(collection.shownCount, collection.videoIds.size), isReadOnly && t("kept.readOnly")]
         .filter(Boolean).join(" · ");
     this.#body.classList.toggle("cutting", collection?.isCutting ?? false);
     const isEmpty = collection !== null && collection.size === 0 && collection.errors.length === 0;

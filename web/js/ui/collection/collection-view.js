@@ -253,9 +253,10 @@ export class CollectionView extends HTMLElement {
     return answer;
   }
 
-  /** Save the files of some images as a ZIP archive. @param {string[]} only @param {string} [title] */
-  exportImages(only, title) {
-    return this.#exporting.run("zip", this.whole, this.whole.images, { only, title });
+  /** Save the files of set-aside images as a ZIP archive, which the user has asked for. @param {string[]} ids @param {string} title */
+  exportImages(ids, title) {
+    return this.#exporting.run({ kind: "zip", sections: [{ title, ids }], choices: new Map(ids.map((id) => [id, "aside"])) },
+      this.whole, this.whole.images, { promised: ids, title });
   }
 
   /** Open the export dialog for the whole collection, with this view's decisions in it. */

@@ -3,7 +3,7 @@
 import * as api from "../../api/collections.js";
 import { language, t } from "../../i18n.js";
 import { formatPeriod } from "../../insight/timeline.js";
-import { LISTS } from "../albums/lists.js";
+import { listsOf } from "../albums/lists.js";
 import { element } from "../element.js";
 import { icon } from "../icons.js";
 
@@ -31,7 +31,7 @@ export function suggestGroups({ themes, clusters }, prefix) {
 export function suggestAlbums({ address, albums, videoIds }) {
   /** @type {(sign: Suggestion["sign"], text: string, key: string|number) => Suggestion} */
   const link = (sign, text, key) => ({ sign, text, open: () => location.assign(`#${address}/albums/${key}`) });
-  return [...Object.entries(LISTS).filter(([key]) => key !== "videos" || videoIds.size > 0)
+  return [...listsOf({ videoIds })
     .map(([key, { sign, words }]) => link(sign, t(words), key)), ...albums.map(({ id, name }) => link("album", name, id))];
 }
 

@@ -363,7 +363,8 @@ export class SearchView extends CollectionView {
   async #append(next, signal, limit = PAGE) {
     const page = await this.#list(next, signal, limit);
     if (next === this.#page.next) {
-      this.#page = { ...page, images: [...this.#page.images, ...page.images] };
+      const images = [...this.#page.images, ...page.images];
+      this.#page = { ...page, images, found: page.next ? page.found : images.length };
       this.#grid.items = this.#page.images;
     }
   }
@@ -455,7 +456,13 @@ export class SearchView extends CollectionView {
       const places = new Map(sets.flatMap((set) => set.images).map((image, place) => [image, place]));
       page.images.sort((a, b) => (places.get(a.id) ?? 0) - (places.get(b.id) ?? 0));
     }
-    return page;
+    const [images, total] = [this.#withoutAside(page.images), page.total - this.whole.asideCount];
+    return { ...page, images, total, found: page.found === page.total ? total : page.found - (page.images.length - images.length) };
+  }
+
+  /** The server finds set-aside photos too, but the user is done with them. @param {Image[]} images */
+  #withoutAside(images) {
+    return images.filter(({ id }) => !this.whole.isAside(String(id)));
   }
 
   /** The parameters that lists and searches share. */
@@ -474,7 +481,7 @@ export class SearchView extends CollectionView {
 
   /** @param {AbortSignal} signal @returns {Promise<Page>} */
   async #findAlike(signal) {
-    const { id, images: total } = this.collection;
+    const { id, shownCount: total } = this.whole;
     const { limit, weaker } = this.#reach;
     const query = { ...this.#query, limit };
     const example = this.#example;
@@ -482,9 +489,10 @@ export class SearchView extends CollectionView {
       ? await this.client.searchByFile(id, example.file, query, { signal })
       : await this.client.search(id,
         { ...query, ...(example ? { images: example.images } : { text: this.#words, weaker }) }, { signal });
-    const { images, facets, pending, content = this.#words, matching = 0 } = answer;
+    const { facets, pending, content = this.#words, matching = 0 } = answer;
+    const images = this.#withoutAside(answer.images);
     const isByDate = answer.content === "";
-    const found = isByDate ? matching : images.filter(({ match }) => match !== "weak").length;
+    const found = isByDate ? matching - (answer.images.length - images.length) : images.filter(({ match }) => match !== "weak").length;
     return { found, total, images, facets, pending, matching, content, isByDate, next: null, understood: answer.filters,
       unknownWords: answer.unknown_words, hasMore: answer.has_more, hasWeaker: answer.has_weaker };
   }

@@ -6,13 +6,12 @@ import { dateLocale, language, t } from "../../i18n.js";
 import { keep, kept } from "../../insight/kept.js";
 import { formatPeriod, Timeline } from "../../insight/timeline.js";
 import { Actions } from "../actions.js";
-import { LISTS } from "../albums/lists.js";
+import { hiddenLink, listsOf } from "../albums/lists.js";
 import { titleOf } from "../collection/collection-view.js";
 import { element, refill } from "../element.js";
 import { icon } from "../icons.js";
 import { LightBox } from "../light-box.js";
 import { focusedIn, photoGrid } from "../photo-grid.js";
-import { hiddenSwitch } from "../results-view.js";
 import { Route } from "../route.js";
 import { Scrubber } from "./scrubber.js";
 
@@ -102,7 +101,7 @@ class TimelineParts {
     const grouping = collection.groupings.find(({ settings }) => settings.strategy === "events")?.id;
     const how = { signal: this.#signal };
     try {
-      const [{ periods }, events] = await Promise.all([api.timeline(collection.id, { grouping, language, hidden: collection.showsHidden }, how),
+      const [{ periods }, events] = await Promise.all([api.timeline(collection.id, { grouping, language }, how),
         grouping ? api.allGroups(collection.id, { ...how, grouping, members: 0 }) : null]);
       if (turn === this.#loads && !this.#signal.aborted) {
         this.#titles = new Map(events?.groups.filter(({ name }) => name).map((group) => [group.id, titleOf(group)]));
@@ -126,9 +125,9 @@ class TimelineParts {
   /** The ways to the favourites, the videos and the hidden photos. */
   #drawLists() {
     const collection = this.#collection;
-    const links = Object.entries(LISTS).filter(([key]) => key !== "videos" || collection.videoIds.size > 0)
+    const links = listsOf(collection)
       .map(([key, { sign, words }]) => element("a", { className: "jump", href: `#${collection.address}/albums/${key}` }, icon(sign, 16), t(words)));
-    refill(this.#lists, [...links, hiddenSwitch(collection)]);
+    refill(this.#lists, [...links, hiddenLink(collection)]);
   }
 
   /** @param {Timeline} timeline */
