@@ -285,10 +285,27 @@ static void test_a_reset_clock_does_not_date_its_event(void **state)
     assert_string_equal(title_in(&roll, ICA_LANGUAGE_EN), "12-13 July 2025");
 }
 
+static void test_photos_without_a_position_date_an_event_across_a_gap(void **state)
+{
+    (void)state;
+    struct roll roll = {0};
+    (void)begin_event(&roll);
+    (void)shoot(&roll, (struct ica_date){2024, 6, 20}, 12, nowhere); /* a clock a year behind */
+    stay(&roll, (struct ica_date){2025, 4, 27}, 1, nowhere);
+    stay(&roll, (struct ica_date){2025, 6, 17}, 1, lisbon);
+    stay(&roll, (struct ica_date){2025, 7, 13}, 1, lisbon);
+    assert_string_equal(title_in(&roll, ICA_LANGUAGE_EN), "Lisbon, April-July 2025");
+    struct ica_period period;
+    assert_true(
+        ica_period_find(roll.captures, roll.events[0].members, roll.events[0].n_members, &period));
+    assert_int_equal(period.first_day, ica_day_number((struct ica_date){2025, 4, 27}));
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(test_a_reset_clock_does_not_date_its_event),
+        cmocka_unit_test(test_photos_without_a_position_date_an_event_across_a_gap),
         cmocka_unit_test(test_trips_are_named_after_their_places),
         cmocka_unit_test(test_a_small_town_does_not_stand_for_far_cities),
         cmocka_unit_test(test_an_occasion_leads),

@@ -329,8 +329,7 @@ enum ica_folder_kind ica_folder_name_read(const char *name, struct ica_folder_da
 
 /* ---- Albums ---- */
 
-#define MAX_NAME       256
-#define MAX_ALBUM_DAYS 100 /* a folder that spans more is about a topic, or about nothing */
+#define MAX_NAME 256
 
 struct file {
     const char *path;   /* relative to the folders that all paths share */
@@ -463,7 +462,7 @@ static bool is_one_period(const struct file files[], size_t n)
     bool fits = n == 0;
     for (size_t i = 0; !fits && i + most <= n; i++) {
         fits = (files[i + most - 1].capture->clock_s - files[i].capture->clock_s) / ICA_DAY_S <=
-               MAX_ALBUM_DAYS;
+               ICA_MAX_ALBUM_DAYS;
     }
     return fits;
 }
@@ -516,7 +515,7 @@ static void inherit_date(struct ica_folder_date folder, struct ica_capture *capt
 static bool lends_date(const struct ica_capture *capture, const struct ica_capture *middle)
 {
     return ica_capture_is_dated(capture) &&
-           llabs(capture->clock_s - middle->clock_s) / ICA_DAY_S <= MAX_ALBUM_DAYS;
+           llabs(capture->clock_s - middle->clock_s) / ICA_DAY_S <= ICA_MAX_ALBUM_DAYS;
 }
 
 /* Each undated one of an album's files, which are in file order, takes the date of the file before

@@ -8,6 +8,8 @@
 #include "domain/events/calendar.h"
 #include "domain/events/capture.h"
 
+#define ICA_MAX_ALBUM_DAYS 100 /* a folder that spans more is about a topic, or about nothing */
+
 /* ---- Folder names ----
  * What the name of a folder says about its photos: "2023-05-14_lake-garda" has a title and a date,
  * "Downloads" has neither. */

@@ -4,10 +4,11 @@
 
 #include <stdio.h>
 
+#include "domain/events/albums.h"
 #include "domain/events/calendar.h"
 
 #define NIGHT_END_S     (4 * ICA_HOUR_S)
-#define MAX_STRAY_S     (INT64_C(31) * ICA_DAY_S)
+#define MAX_STRAY_S     ((int64_t)ICA_MAX_ALBUM_DAYS * ICA_DAY_S)
 #define MONTH_FROM_DAYS 22 /* a period this long within one month is that month */
 #define MAX_EXACT_DAYS  45 /* longer than a holiday */
 #define YEARS_FROM_DAYS 300

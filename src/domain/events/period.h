@@ -22,7 +22,8 @@ struct ica_period {
 
 /* The period of captures[members[i]]; false if none has a date. Photos with a position have the
  * most reliable clock, then other photos from a camera, and last those with a default date; a less
- * reliable date that is more than a month from theirs is ignored. */
+ * reliable date that is further from theirs than an album can last is taken for a wrong clock, and
+ * ignored. */
 bool ica_period_find(const struct ica_capture captures[], const size_t members[], size_t n,
                      struct ica_period *out);
 
