@@ -156,6 +156,12 @@ class WithoutDownload(TextSearch):
             document = self.search(words, "--language", language)
             self.assertEqual((document["english"], document["unknown_words"]), (english, []))
 
+    def test_a_file_name_finds_that_file_first(self):
+        self.add_samples("mug")
+        for name in ("mug_6.jpg", "IMG_20250712.jpg"):
+            shutil.copy(SAMPLES / "candle-1.jpg", self.photos / name)
+            self.assertEqual(self.found(name.upper())[0], name)
+
     def test_names_and_keywords_match(self):
         self.add_samples("mug")
         (self.photos / "São João 2019").mkdir()

@@ -10,6 +10,7 @@
 #include "application/search/text_ranking.h"
 #include "base/memory.h"
 #include "base/text.h"
+#include "domain/search/folded_text.h"
 #include "ports/tokenizer.h"
 
 #define FEW_MATCHES 5 /* a shorter list looks as if photos were missing */
@@ -257,6 +258,51 @@ static int by_rank(const void *left, const void *right)
     return order ? order : (a->row > b->row) - (a->row < b->row);
 }
 
+static uint32_t match_whole(const void *wanted, const char *folded)
+{
+    return strcmp(wanted, folded) == 0;
+}
+
+/* A file's name with its suffix asks for that file, whatever its words mean: put it first. */
+static enum ica_status lead_with_named_files(const struct ica_text_search *search,
+                                             struct ica_text_results *out, struct ica_error *err)
+{
+    const struct ica_search_source *source = search->source;
+    const char *name = ica_path_name(search->text ? search->text : "");
+    if (strlen(name) <= ica_path_stem_length(name) + 1) {
+        return ICA_OK;
+    }
+    size_t n = source->catalogue->n_rows;
+    char folded[ICA_MAX_FOLDED_LABEL];
+    (void)ica_text_fold(name, folded, sizeof folded);
+    const struct ica_label_query whole = {.match = match_whole, .context = folded};
+    struct ica_label_match *named = ica_array_new(n, sizeof *named);
+    struct ica_text_hit *hits = ica_array_new(n, sizeof *hits);
+    if (!named || !hits) {
+        free(named);
+        free(hits);
+        return ica_error_nomem(err, "a search");
+    }
+    enum ica_status status = ica_search_catalogue_match(source->catalogue, &whole, named, err);
+    size_t n_hits = 0;
+    for (size_t row = 0; row < n; row++) {
+        if (named[row].given && (!source->admitted || source->admitted[row])) {
+            hits[n_hits++] = (struct ica_text_hit){
+                .row = row, .score = 1, .match = ICA_MATCH_CONFIDENT, .is_named = true};
+        }
+    }
+    for (size_t i = 0; i < out->n_hits; i++) {
+        if (!named[out->hits[i].row].given) {
+            hits[n_hits++] = out->hits[i];
+        }
+    }
+    free(named);
+    free(out->hits);
+    out->hits = hits;
+    out->n_hits = n_hits;
+    return status;
+}
+
 static void truncate_hits(const struct ica_text_search *search, struct ica_text_results *out)
 {
     size_t n = count_hits(out, ICA_MATCH_UNFILTERED);
@@ -309,6 +355,7 @@ enum ica_status ica_text_search_run(const struct ica_text_search *search,
     }
     if (!status) {
         qsort(out->hits + n_by_date, out->n_hits - n_by_date, sizeof *out->hits, by_rank);
+        status = lead_with_named_files(search, out, err);
         truncate_hits(search, out);
     }
     selection_clear(&selection);
