@@ -118,8 +118,10 @@ static bool respell(char path[static PATH_MAX], size_t start)
 
 const char *ica_folder_path_find(const char *text, char path[static PATH_MAX])
 {
-    *path = 0;
-    for (const char *rest = text; *rest;) {
+    const char *home = getenv("HOME");
+    bool is_in_home = text[0] == '~' && (!text[1] || text[1] == '/') && home && *home == '/';
+    (void)snprintf(path, PATH_MAX, "%s", is_in_home ? home : "");
+    for (const char *rest = text + is_in_home; *rest;) {
         size_t used = strlen(path);
         size_t n_slashes = strspn(rest, "/");
         size_t length = n_slashes + strcspn(rest + n_slashes, "/");

@@ -34,7 +34,7 @@ void ica_pictures_folder(char path[static PATH_MAX]);
 bool ica_folder_path_show(const char *path, char text[static ICA_SHOWN_PATH_SIZE]);
 
 /* The reverse: returns `path`, filled with the existing path that is shown as `text`, or `text` if
- * there is none. An exact name wins. */
+ * there is none. An exact name wins. A leading "~" stands for the user's home folder. */
 const char *ica_folder_path_find(const char *text, char path[static PATH_MAX]);
 
 #endif
