@@ -19,21 +19,19 @@ export const newNameOf = (target) => (target.startsWith(NEW) ? target.slice(NEW.
 /** Without accents and capitals, for searching. */
 const plain = (text) => text.normalize("NFD").replace(/\p{M}/gu, "").toLocaleLowerCase();
 
-/** The rows that have every typed word. Enter takes the first, so: the exact name, then prefixes, then beginnings of words. */
-function matching(rows, typed) {
-  const text = plain(typed);
-  const words = text.split(/\s+/);
-  const tests = [(name) => name === text, (name) => name.startsWith(text),
-    (name) => words.every((word) => ` ${name}`.includes(` ${word}`)), (name) => words.every((word) => name.includes(word))];
-  return [...new Set(tests.flatMap((test) => rows.filter(({ title }) => test(plain(title)))))];
-}
-
-/** `newWords` offers a title that is not `taken`. */
+/**
+ * The rows that have every typed word, and one for a new name if `newWords` offers it and it is not `taken`. Enter takes the
+ * first row, so only names that begin with the text come before the new one: "shirt" is not "T-shirts".
+ */
 function matchingOrNew(rows, title, taken, newWords, key = title) {
-  const isTyped = (name) => plain(name) === plain(title);
-  const found = matching(rows, title);
-  const isNew = newWords && title && !taken.some(isTyped);
-  return isNew ? [...found, { key, sign: "add", title: t(newWords, { title }) }] : found;
+  const text = plain(title);
+  const words = text.split(/\s+/);
+  const having = (test) => rows.filter((row) => test(plain(row.title)));
+  const isNew = newWords && title && !taken.some((name) => plain(name) === text);
+  return [...new Set([...having((name) => name === text), ...having((name) => name.startsWith(text)),
+    ...isNew ? [{ key, sign: "add", title: t(newWords, { title }) }] : [],
+    ...having((name) => words.every((word) => ` ${name}`.includes(` ${word}`))),
+    ...having((name) => words.every((word) => name.includes(word)))])];
 }
 
 /** The rows to choose from: new and alone first (for images), then the groups, likely ones first. */
