@@ -62,9 +62,12 @@ export function askMyGroups(starts, { from = starts.found ? "found" : "names", n
   starts.hasFolders?.().then((has) => { folders.hidden &&= !has; });
 }
 
+/** A name as an item of a list, in which these signs would otherwise separate names. @param {string} name */
+const quoted = (name) => (/[,;|"]/.test(name) ? `"${name.replaceAll('"', '""')}"` : name);
+
 /** The names as the page shows them, so that renamed groups live on. A result keeps its renames by itself. */
 const namesOf = (/** @type {any} */ { address, clusters }, /** @type {{into?: string}} */ { into }) => (!address ? into
-  : clusters.flatMap((/** @type {{title: string}} */ { title: name }) => (isOtherTheme({ name }) ? [] : name.replaceAll(",", ""))).join(", "));
+  : clusters.flatMap((/** @type {{title: string}} */ { title: name }) => (isOtherTheme({ name }) ? [] : quoted(name))).join(", "));
 
 /** The line above the wall. It is empty until the user corrects a found group, or has groups of their own. */
 export class MyGroupsLine {
