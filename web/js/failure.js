@@ -4,6 +4,11 @@ import { ApiError } from "./api/client.js";
 import { meaningsOf } from "./api/sentences.js";
 import { formatDuration, t } from "./i18n.js";
 
+/** The page itself refuses what the user asked for. The message is in the page's language. */
+export class Refusal extends Error {
+  name = "Refusal";
+}
+
 /** @param {ReturnType<typeof meaningsOf>} meanings */
 const inWords = (meanings) => meanings.map(({ key, values }) => t(`error.reason.${key}`, values)).join(" ");
 
@@ -22,7 +27,7 @@ export const isBecause = (error, reason) => meaningsOfError(error).some(({ key }
  */
 export function explain(error) {
   const code = error instanceof ApiError ? error.code : error?.name === "AnswerError" ? "answer" : "page";
-  const reason = inWords(meaningsOfError(error));
+  const reason = error instanceof Refusal ? error.message : inWords(meaningsOfError(error));
   const advice = code === "busy" && error.retrySeconds
     ? t("error.text.busyFor", { time: formatDuration(error.retrySeconds) }) : t(`error.text.${code}`);
   return { title: t(`error.title.${code}`), text: reason || advice, isSpecific: reason !== "" };
@@ -36,7 +41,7 @@ export function failureText(error, what = "") {
 
 /** Keep the original words for whoever looks into a fault. @param {unknown} error */
 export function logFailure(error) {
-  const isExpected = error instanceof ApiError || error instanceof DOMException || meaningsOfError(error).length > 0;
+  const isExpected = [ApiError, DOMException, Refusal].some((kind) => error instanceof kind) || meaningsOfError(error).length > 0;
   console[isExpected ? "warn" : "error"](error);
 }
 

@@ -1,5 +1,7 @@
 // "Add to album": asks for an album, old or new, and adds the photos.
 
+import { albums } from "../../api/collections.js";
+import { Refusal } from "../../failure.js";
 import { plural, t } from "../../i18n.js";
 import { askAlbum } from "../move-dialog.js";
 import { askName, useName } from "../sheet.js";
@@ -10,12 +12,24 @@ import { askName, useName } from "../sheet.js";
  */
 
 /**
+ * Reject if another album has this name. The API allows that, but people could not tell the two apart.
+ * @param {KeptCollection} collection @param {string} name @param {number} [own] the album that is to get it
+ */
+export async function checkAlbumName(collection, name, own) {
+  const all = await albums(collection.id); // Another browser may just have made one.
+  if (all.some((album) => album.id !== own && album.name.toLowerCase() === name.toLowerCase())) {
+    throw new Refusal(t("edit.taken"));
+  }
+}
+
+/**
  * Make an album. Without a name, or if that fails, ask for one.
  * @param {KeptCollection} collection @param {string[]} ids @param {string} [name]
  * @returns {Promise<string|null>} its name; null if the user cancelled
  */
 export function makeAlbum(collection, ids, name = "") {
-  const question = { title: t("albums.new"), submit: t("edit.makeIt"), use: (/** @type {string} */ text) => collection.addToAlbum(text, ids) };
+  const use = (/** @type {string} */ text) => checkAlbumName(collection, text).then(() => collection.addToAlbum(text, ids));
+  const question = { title: t("albums.new"), submit: t("edit.makeIt"), use };
   return name ? useName(name, question) : askName(question);
 }
 

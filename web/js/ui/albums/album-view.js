@@ -14,6 +14,7 @@ import { renameInPlace } from "../rename-field.js";
 import { keptPlace } from "../route.js";
 import { useName } from "../sheet.js";
 import { undoText } from "../undo-bar.js";
+import { checkAlbumName } from "./add-to-album.js";
 import { LISTS } from "./lists.js";
 
 const SUGGESTIONS = 12;
@@ -189,7 +190,8 @@ export class AlbumView extends CollectionView {
     if (album && this.actions.canEdit && !this.#title.hidden) {
       const name = (await renameInPlace(this.#title, album.name, t("kept.name")))?.trim();
       if (name && name !== album.name) {
-        await useName(name, { title: t("edit.rename"), submit: t("edit.rename"), use: (text) => this.whole.renameAlbum(album.id, text) });
+        await useName(name, { title: t("edit.rename"), submit: t("edit.rename"),
+          use: (text) => checkAlbumName(this.whole, text, album.id).then(() => this.whole.renameAlbum(album.id, text)) });
       }
     }
   }
