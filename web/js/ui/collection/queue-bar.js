@@ -1,6 +1,7 @@
 // The queues of the tab Review, with their counts. Two views serve them: one the doubtful photos, one the others.
 
 import * as api from "../../api/collections.js";
+import { asideOf } from "../../collection/kept-state.js";
 import { Review } from "../../collection/review.js";
 import { formatNumber, t } from "../../i18n.js";
 import { SECTIONS } from "../../insight/clean-up.js";
@@ -62,10 +63,17 @@ export class QueueBar {
     Object.assign(this.#counts, counts);
     this.#current = current;
     this.node.ariaLabel = t("tabs.review");
-    refill(this.node, QUEUES.filter((queue) => this.#counts[queue]).map((queue) => button("",
+    refill(this.node, [...QUEUES.filter((queue) => this.#counts[queue]).map((queue) => button("",
       [t(`review.queues.${queue}`), " ", element("span", { className: "badge" }, formatNumber(this.#counts[queue]))],
-      () => this.go(queue), { "aria-pressed": queue === current, "data-section": queue })));
+      () => this.go(queue), { "aria-pressed": queue === current, "data-section": queue })), this.#wayToAside()]);
     this.node.hidden = !this.node.firstChild;
+  }
+
+  /** When no queue leads to the clean-up any more, its "Free up space" and "Move back" must stay in reach. */
+  #wayToAside() {
+    const { address, state } = this.#view.whole;
+    return this.#current === "doubtful" && SECTIONS.every((section) => this.#counts[section] === 0) && asideOf(state.decisions).size > 0
+      && button("", t("cleanUp.fileName"), () => location.assign(`#${address}/clean-up`), { "data-section": "aside" });
   }
 
   /** The end of a queue: the way to the next one, or else to the export. @param {string} why @param {...(HTMLElement|false)} more */
