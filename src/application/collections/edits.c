@@ -124,7 +124,7 @@ static enum ica_status collect_images(struct edit_builder *builder,
         status = ica_number_list_add(groups, edit->groups[i], err);
     }
     groups->n = ica_numbers_sort_unique(groups->items, groups->n);
-    for (size_t i = 0; i < groups->n && !status; i++) {
+    for (size_t i = 0; i < groups->n && !status && !edit->past; i++) {
         status = edit->kind == ICA_DECISION_DIFFER
                      ? check_class(builder, queries, groups->items[i], err)
                      : add_members(builder, queries, groups->items[i], &builder->images, err);
@@ -150,6 +150,33 @@ static enum ica_status choose_witnesses(struct edit_builder *builder,
     builder->decision.n_witnesses = ica_witnesses_choose(members->items, n, builder->witnesses);
     builder->decision.witnesses = builder->witnesses;
     return status;
+}
+
+/* Take the witnesses and the rest as given. Its groups may have no images in this grouping. */
+static enum ica_status take_past(struct edit_builder *builder, int64_t next_group,
+                                 struct ica_error *err)
+{
+    const struct ica_edit_past *past = builder->edit->past;
+    const struct ica_number_list *groups = &builder->groups;
+    struct ica_decision *decision = &builder->decision;
+    memcpy(builder->witnesses, past->witnesses, sizeof builder->witnesses);
+    size_t n = ica_numbers_sort_unique(builder->witnesses, past->n_witnesses);
+    if (past->last_image > decision->last_image ||
+        (n > 0 && builder->witnesses[n - 1] > decision->last_image) ||
+        builder->edit->group >= next_group ||
+        (groups->n > 0 && groups->items[groups->n - 1] >= next_group)) {
+        return ica_error_set(err, ICA_ENOTFOUND,
+                             "The decision names an image or group that has never existed.");
+    }
+    decision->last_image = past->last_image;
+    decision->group_size = past->group_size;
+    decision->witnesses = builder->witnesses;
+    decision->n_witnesses = n;
+    if (past->is_merge) { /* if none of the emptied groups has an id, the target marks it as one */
+        decision->groups = groups->n > 0 ? groups->items : &decision->group;
+        decision->n_groups = groups->n > 0 ? groups->n : 1;
+    }
+    return ICA_OK;
 }
 
 /* Bring the replacements of a cull into the order of its images. */
@@ -275,6 +302,9 @@ static enum ica_status check_theme(const struct edit_builder *builder,
     if (!text[strspn(text, " ")] || strlen(text) >= ICA_MAX_THEME) {
         return ica_error_set(err, ICA_EINVALID, "A theme needs a name of 1 to %d bytes.",
                              ICA_MAX_THEME - 1);
+    }
+    if (builder->edit->past) { /* its theme may be one of another grouping */
+        return ICA_OK;
     }
     const struct ica_group_query all = {.grouping = builder->grouping};
     struct theme_search search = {.wanted = builder->decision.theme};
@@ -431,7 +461,8 @@ static enum ica_status make_decision(struct ica_change_maker *base,
     builder->grouping = grouping.id;
     builder->has_classes = grouping.is_by_category;
     bool gathers = edit->kind == ICA_DECISION_GATHER;
-    bool is_new = (gathers && edit->group == ICA_NEW_GROUP) || edit->kind == ICA_DECISION_SPLIT;
+    bool is_new = ((gathers || edit->past) && edit->group == ICA_NEW_GROUP) ||
+                  edit->kind == ICA_DECISION_SPLIT;
     bool has_group =
         ica_decision_has_group(edit->kind) && !is_new && !edit->theme &&
         !((gathers || edit->kind == ICA_DECISION_HIDE) && edit->group == ICA_NO_CLUSTER);
@@ -470,7 +501,9 @@ static enum ica_status make_decision(struct ica_change_maker *base,
         status = ica_correction_resolve_place(builder->decision.text, builder->coordinates, err);
         builder->decision.text = builder->coordinates;
     }
-    if (!status && has_group) {
+    if (!status && edit->past) {
+        status = take_past(builder, next_group, err);
+    } else if (!status && has_group) {
         status = builder->has_classes ? check_class(builder, queries, edit->group, err)
                                       : choose_witnesses(builder, queries, err);
     }

@@ -99,6 +99,16 @@ struct ica_decisions {
     size_t capacity;
 };
 
+/* The circumstances of an edit that was made earlier, on groups that the collection need not have:
+ * those of a one-off result. They are stored as given. See struct ica_decision. */
+struct ica_edit_past {
+    int64_t last_image;
+    size_t group_size; /* if > 0, ICA_NEW_GROUP stands for a group that has no id yet */
+    int64_t witnesses[ICA_MAX_WITNESSES]; /* in any order */
+    size_t n_witnesses;
+    bool is_merge; /* the edit's `images` are those of the merged groups */
+};
+
 /* A requested edit, which becomes a decision. Images are given by number, in any order. */
 struct ica_edit {
     enum ica_decision_kind kind;
@@ -118,6 +128,7 @@ struct ica_edit {
     const char *theme; /* as in a decision; `group` is ignored if it is set */
     bool sees_people;  /* else undone decisions about people can still be redone afterwards */
     bool continues;    /* as in a decision; neither of the two may be about people */
+    const struct ica_edit_past *past; /* NULL: it is made now. Only to gather, name or theme. */
 };
 
 /* "gather", "name", ... */

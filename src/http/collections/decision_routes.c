@@ -69,6 +69,7 @@ static const struct ica_choice places[] = {
 /* The body of a request, with the lists that the edit borrows. */
 struct body {
     struct ica_edit edit;
+    struct ica_edit_past past;
     char text[ICA_MAX_DECISION_TEXT + 1];
     char theme[ICA_MAX_THEME];
     uint64_t *images;  /* owned */
@@ -88,6 +89,34 @@ static void read_replacements(struct ica_http_members *members, struct body *bod
             ica_http_member_refuse(members, "instead", "a list as long as \"images\"");
         }
     }
+}
+
+/* {"kind": "name", "text": "Cats", "last_image": 9, "witnesses": [4, 5], "group_size": 2} */
+static void read_past(struct ica_http_members *members, struct body *body)
+{
+    enum ica_decision_kind kind = body->edit.kind;
+    struct ica_edit_past *past = &body->past;
+    uint64_t last_image = 0;
+    uint64_t size = 0;
+    if ((kind != ICA_DECISION_GATHER && kind != ICA_DECISION_NAME && kind != ICA_DECISION_THEME) ||
+        !ica_http_member_size(members, "last_image", 1, INT64_MAX, &last_image)) {
+        return;
+    }
+    bool is_about_group =
+        !json_object_get(members->object, "into") && !json_object_get(members->object, "theme");
+    if (is_about_group) {
+        ica_http_members_require(members, "group_size");
+        (void)ica_http_member_size(members, "group_size", 1, ICA_MAX_COLLECTION_IMAGES, &size);
+        (void)ica_http_member_sizes(members, "witnesses", 1, INT64_MAX, ICA_MAX_WITNESSES,
+                                    (uint64_t *)past->witnesses, &past->n_witnesses);
+    } else if (kind != ICA_DECISION_GATHER && json_object_get(members->object, "into")) {
+        ica_http_member_refuse(members, "into", "left out unless images are gathered");
+    }
+    past->last_image = (int64_t)last_image;
+    past->group_size = (size_t)size;
+    past->is_merge =
+        kind == ICA_DECISION_GATHER && is_about_group && json_object_get(members->object, "groups");
+    body->edit.past = past;
 }
 
 /* {"kind": "person-merge", "person": 3, "other": 4}: see docs/people.md */
@@ -176,6 +205,7 @@ static bool read_body(struct ica_http_request *request, struct body *body)
                                 &body->edit.n_groups);
     (void)ica_http_member_flag(&members, "follow", &body->follows);
     read_replacements(&members, body);
+    read_past(&members, body);
     if (kind == ICA_DECISION_THEME &&
         ica_http_member_text(&members, "theme", body->theme, sizeof body->theme)) {
         body->edit.theme = body->theme;
@@ -186,6 +216,8 @@ static bool read_body(struct ica_http_request *request, struct body *body)
         body->edit.group = place;
     } else if (ica_http_member_size(&members, "group", 0, INT64_MAX, &group)) {
         body->edit.group = (int64_t)group;
+    } else if (body->past.group_size > 0) {
+        body->edit.group = ICA_NEW_GROUP;
     } else if (kind == ICA_DECISION_HIDE && body->edit.n_images > 0) {
         body->edit.group = ICA_NO_CLUSTER;
     } else if (kind != ICA_DECISION_SPLIT && ica_decision_has_group((enum ica_decision_kind)kind)) {
