@@ -156,14 +156,14 @@ editTest("a photo moves to a new named group in one step, and its old group keep
   assert.ok(await undoButton(client).isDisabled());
 });
 
-editTest("the slider undoes edits, and undo brings them back", async (client, page, groups) => {
+editTest("edits outlast the slider, which is no step of Undo", async (client, page, groups) => {
   await client.merge([groups[0].key, groups[1].key]);
   // The merged group is described again: by both names, or by the word above them.
   await client.cards.filter({ hasText: / and |(?<!traffic )lights/i }).waitFor();
   const merged = await client.groups();
   const level = Number(await client.slider.inputValue());
   await client.setLevel(level + 1);
-  await client.undo();
+  await client.setLevel(level);
   await eventually(async () => assert.deepEqual(await client.groups(), merged));
   await client.undo();
   await eventually(async () => assert.deepEqual(await client.groups(), groups));

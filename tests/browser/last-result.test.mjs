@@ -6,7 +6,7 @@ import { readFileSync } from "node:fs";
 import { after, before } from "node:test";
 
 import { hashesOf, readArchive } from "./support/archive.mjs";
-import { assertAccessible, eventually, pageTest } from "./support/browser.mjs";
+import { assertAccessible, dropFiles, eventually, pageTest } from "./support/browser.mjs";
 import { Client, t } from "./support/client.mjs";
 import { samples, Scratch } from "./support/images.mjs";
 import { Server } from "./support/server.mjs";
@@ -62,6 +62,68 @@ pageTest("groups, edits and place are there after a reload and in another tab, u
     await other.button("last.discard").click();
     await page.getByText(t("kept.offer")).waitFor();
     await eventually(async () => assert.deepEqual(await stored(other.page), [0, 0, 0]));
+  });
+
+pageTest("corrections outlast grouping again, added photos, another aspect, the slider, reloads and Keep", url,
+  { widths: [1440] }, async (page) => {
+    const client = new Client(page);
+    const [onResult, onStartPage] = samples(4).filter((path) => !PHOTOS.includes(path) && !path.includes("candle"));
+    const undo = page.locator(".toolbar .undo");
+    const assertCorrected = () => eventually(async () =>
+      assert.equal((await client.groups()).find(({ title }) => title === "Christmas")?.count, 4));
+    const waitForTotal = (count) => client.results.getByRole("heading", { level: 1,
+      name: new RegExp(`^${count} photos:.*${t("wall.errors", { count: 2 })}`) }).waitFor();
+    await client.startByHand();
+    await client.fileInput.setInputFiles([...PHOTOS, scratch.file("notes.pdf", "%PDF"), scratch.file("empty.jpg", "")]);
+    await client.startAndWait();
+    const rowWith = (name) => client.cards.filter({ has: page.locator(`[data-key^="${name}"]`) }).first();
+    await client.rename(await rowWith("candle").getAttribute("data-key"), "Christmas");
+    await page.locator('.card .photo[data-key^="balloon"]').first().focus();
+    await page.keyboard.press("m");
+    await client.moveDialog.getByText("Christmas", { exact: true }).click();
+    await assertCorrected();
+    const step = await undo.getAttribute("aria-label");
+
+    await Promise.all([page.waitForResponse("**/v1/cluster"), client.useSetting("settings.again")]);
+    await waitForTotal(PHOTOS.length);
+    await assertCorrected();
+
+    await page.goBack();
+    await page.reload();
+    await client.waitForChosen(PHOTOS.length);
+    await client.choose([onStartPage]);
+    await client.start();
+    await waitForTotal(PHOTOS.length + 1);
+    await client.inSettings((settings) => settings.locator(".starts-at-once").check());
+    await dropFiles(page, client.wall, [onResult]);
+    await waitForTotal(PHOTOS.length + 2);
+    await assertCorrected();
+
+    await client.groupBy(t("groupBy.aspect.colour"));
+    await page.reload();
+    await client.waitForGrouping(t("groupBy.aspect.colour"));
+    await waitForTotal(PHOTOS.length + 2);
+    await page.getByText("notes.pdf", { exact: true }).waitFor();
+    await page.goBack();
+    await assertCorrected();
+
+    const [suggested, groups] = [Number(await client.slider.inputValue()), await client.groups()];
+    await client.setLevel(0);
+    await page.reload();
+    await client.waitForCards(1);
+    await client.groupBy(t("groupBy.aspect.colour"));
+    await client.button("kept.keepThis").click();
+    await client.button("kept.keep").click();
+    await page.locator("ic-collection ic-cluster-wall").waitFor();
+    await client.groupBy(t("groupBy.aspect.subject"));
+    await client.setLevel(suggested);
+    const shapeOf = (list) => list.map(({ title, count }) => `${title} ${count}`).sort();
+    await eventually(async () => assert.deepEqual(shapeOf(await client.groups()), shapeOf(groups)));
+    for (const text of [step, t("edit.undoWhat", { what: t("edit.renamed", { title: "Christmas" }) })]) {
+      await eventually(async () => assert.equal(await undo.getAttribute("aria-label"), text));
+      await client.undo();
+    }
+    await undo.and(page.locator(":disabled")).waitFor();
   });
 
 pageTest("photos that the browser has no room for are chosen again", url, { widths: [360] }, async (page) => {

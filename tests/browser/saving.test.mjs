@@ -109,5 +109,45 @@ pageTest("only the reader's own edits become decisions", url, ONE_WIDTH, async (
     }
     await route.continue();
   });
-  assert.deepEqual(await saveAndCompare(client, { reason: "is worded differently" }), ["gather", "name"]);
+  assert.deepEqual(await saveAndCompare(client, { reason: "is worded differently" }), ["name", "gather"]);
 });
+
+pageTest("a name that no group has at the slider's stop is saved too", url, ONE_WIDTH, async (page) => {
+  const client = new Client(page);
+  await client.cluster(samples(3));
+  const suggested = Number(await client.slider.inputValue());
+  await client.setLevel(suggested - 1);
+  const [joined] = await client.groups();
+  await client.rename(joined.key, "Both");
+  await client.setLevel(0);
+  assert.deepEqual(await saveAndCompare(client), ["name"]);
+  await client.setLevel(suggested - 1);
+  await client.cards.getByText("Both", { exact: true }).waitFor();
+});
+
+pageTest("files that cannot be stored are named, and a retry makes no second collection", url,
+  { ...ONE_WIDTH, tolerate: /ERR_FAILED/ }, async (page) => {
+    const client = new Client(page);
+    const photos = samples(1).slice(0, 3);
+    const { limits } = await get("info");
+    await client.cluster([...photos, scratch.file("twin.jpg", readFileSync(photos[0])),
+      scratch.file("huge.jpg", Buffer.concat([readFileSync(samples(2).at(-1)), Buffer.alloc(limits.max_file_bytes)]))]);
+    const count = async () => (await get("collections")).collections.length;
+    const before = await count();
+    await client.button("kept.keepThis").click();
+    const dialog = page.getByRole("dialog");
+    await dialog.getByText(/^4 photos/).waitFor();
+    await dialog.getByText(/^huge\.jpg is larger/).waitFor();
+
+    await page.route("**/v1/collections", async (route) => { // The server acts, and its answer is lost.
+      await route.fetch();
+      await route.abort();
+    });
+    await client.button("kept.keep").click();
+    await dialog.getByRole("alert").getByText(t("error.text.connection")).waitFor();
+    await page.unroute("**/v1/collections");
+    await dialog.getByLabel(t("kept.name")).fill("Second try");
+    await client.button("kept.keep").click();
+    await page.locator(".failures").getByText("twin.jpg").waitFor();
+    assert.equal(await count(), before + 1);
+  });

@@ -78,19 +78,27 @@ static void test_merge_holds_in_other_groupings(void **state)
 /* The edits that shared-rules/corrections.txt describes. */
 static void expect_replay(const char *edit, const char *before, const char *after)
 {
-    const char *const names[] = {"merge", "move", "split", "ungroup"};
+    const char *const names[] = {"merge", "move", "split", "ungroup", "name"};
     struct ica_decision edits[] = {
         {ABOUT(0, 8, 1, 2, 3), IMAGES(1, 2, 3, 4, 5, 6)},
         {ABOUT(0, 8, 1, 2, 3), IMAGES(4)},
         {.group = 'z' - 'a', .last_image = 8, .text = "", IMAGES(1, 2)},
         {.group = ICA_NO_CLUSTER, .last_image = 8, .text = "", IMAGES(3)},
+        {ABOUT(0, 8, 1, 2, 3)},
     };
     for (size_t i = 0; i < ICA_ARRAY_LEN(names); i++) {
         if (strcmp(edit, names[i]) == 0) {
             edits[i].number = 1;
-            edits[i].kind = ICA_DECISION_GATHER;
+            edits[i].kind = edits[i].n_images > 0 ? ICA_DECISION_GATHER : ICA_DECISION_NAME;
+            edits[i].text = edits[i].n_images > 0 ? "" : "Mine";
             struct ica_decided_groups found = apply(before, &edits[i], 1);
-            expect(&found, after);
+            char letters[N + 1] = "";
+            for (size_t k = 0; k < found.n; k++) {
+                const struct ica_decided_group *group =
+                    ica_decided_groups_find(&found, found.groups[k]);
+                letters[k] = group ? (char)((group->name ? 'A' : 'a') + group->id) : '-';
+            }
+            assert_string_equal(letters, after);
             ica_decided_groups_clear(&found);
             return;
         }

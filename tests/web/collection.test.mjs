@@ -153,10 +153,10 @@ test("names: cleaned, taken back by an empty one, kept through levels and moves"
   collection.rename(key, " ");
   assert.equal(collection.cluster(key).title, "Kind 0");
   assert.ok(!collection.cluster(key).renamed);
-  const steps = collection.lastAction;
+  const { decisions } = collection.log;
   collection.rename(key, "Kind 0");
   collection.rename("nobody", "x");
-  assert.equal(collection.lastAction, steps, "nothing was done");
+  assert.equal(collection.log.decisions, decisions, "nothing was done");
   collection.setLevel(0);
   collection.setLevel(collection.chosenLevelIndex);
   assert.equal(collection.cluster(key).title, "Kind 0");
@@ -185,12 +185,12 @@ test("moves: to a group, to a new one, on their own", () => {
   assert.notEqual(collection.move([a.ids[1]], "new"), made, "keys are not given twice");
   check(collection);
 
-  const last = collection.lastAction;
+  const { decisions } = collection.log;
   assert.equal(collection.move([], "new"), null);
   assert.equal(collection.move(["who.jpg"], "new"), null);
   assert.equal(collection.move([a.ids[2]], "nobody"), null);
   assert.equal(collection.move([a.ids[2]], a.key), null);
-  assert.equal(collection.lastAction, last);
+  assert.equal(collection.log.decisions, decisions);
 });
 
 test("merges: the server's words where it has some, the user's names always", () => {
@@ -214,12 +214,13 @@ test("merges: the server's words where it has some, the user's names always", ()
   assert.deepEqual(collection.outdated, [collection.cluster(key)]);
   collection.undo();
   collection.rename(three[1].key, "Bea");
-  collection.merge([three[0].key, three[1].key]);
-  assert.equal(collection.cluster(key).title, "Bea");
+  assert.equal(collection.cluster(collection.merge([three[0].key, three[1].key])).title, "Bea");
   collection.undo();
   collection.rename(three[0].key, "Ana");
   collection.merge([three[0].key, three[1].key]);
   assert.equal(collection.cluster(key).title, "Ana + Bea");
+  collection.undo();
+  assert.deepEqual(three.slice(0, 2).map((group) => collection.cluster(group.key).title), ["Ana", "Bea"], "it was one step");
   assert.equal(collection.merge([others[0], others[0]]), null);
   assert.equal(collection.merge(["nobody", key]), null);
 });
@@ -241,49 +242,51 @@ test("moves and merges hold at every level, and are as they were back at their o
     assert.equal(collection.clusterOf(b.ids[2]), null);
     assert.deepEqual(collection.cluster(own).ids, [b.ids[3], c.ids[3]]);
     if (level > collection.chosenLevelIndex) {
-      assert.equal(collection.cluster(a.key).title, "Mine");
+      assert.equal(collection.cluster(collection.clusterOf(a.ids[0])).title, "Mine");
     }
   }
   collection.setLevel(collection.chosenLevelIndex);
   assert.deepEqual(shown(), before);
 });
 
-test("a journal makes the same groups again, with their way back", () => {
+test("decisions hold in another run with more photos, and only for their criterion", () => {
   const collection = fresh();
-  const [a, b, c] = collection.clusters;
-  collection.rename(collection.move(a.ids.slice(2), "new"), "Mine");
-  collection.setLevel(1);
-  collection.undo();
-  collection.merge([b.key, c.key]);
-  const again = new Collection(collection.answer);
-  again.replay(structuredClone(collection.journal.slice(0, 2)));
-  again.replay(structuredClone(collection.journal));
-  do {
-    assert.deepEqual(again.toDocument(), collection.toDocument());
-    again.undo();
-  } while (collection.undo());
+  const [a, b] = collection.clusters;
+  collection.rename(a.key, "Christmas");
+  collection.move([b.ids[0]], a.key);
+  const grown = { ...structuredClone(collection.answer), hierarchy: null };
+  const added = Array.from({ length: 3 * a.ids.length }, (_, i) => `new ${i}.jpg`);
+  grown.clusters[0].image_ids.push(...added);
+  grown.images.push(...added.map((id) => ({ id })));
+  const { log } = collection;
+  const again = new Collection(grown, { log, options: { strategy: "kmeans" } });
+  assert.deepEqual([again.clusters[0].title, sorted(again.clusters[0].ids)], ["Christmas", sorted([...a.ids, ...added, b.ids[0]])]);
+
+  const byColour = new Collection(collection.answer, { log, options: { by: "colour" } });
+  assert.ok(!byColour.edited && byColour.lastAction.kind === "move");
+  byColour.rename(b.key, "Warm");
+  const otherColours = new Collection(makeAnswer({ n: 40, groups: 6, seed: 4 }), { log, options: { by: "colour" } });
+  assert.equal(otherColours.clusters.find(({ renamed }) => renamed).description, b.description, "a category is known by its name");
+  assert.equal(again.cluster("c1").title, b.title);
+
+  const replaced = new Collection(collection.answer, { log: log.without(new Set([b.ids[0]])) });
+  assert.deepEqual([replaced.clusterOf(b.ids[0]), replaced.cluster(a.key).title], [b.key, "Christmas"]);
 });
 
-test("the steps of one drag of the slider are one step", () => {
+test("the slider is no step of Undo", () => {
   const collection = fresh();
   collection.rename(keysOf(collection)[0], "mine");
-  const { clusters } = collection;
   collection.setLevel(0);
-  collection.setLevel(1, { continued: true });
-  collection.setLevel(2, { continued: true });
-  collection.undo();
-  assert.equal(collection.clusters, clusters);
-  collection.redo();
-  assert.equal(collection.levelIndex, 2);
+  assert.ok(collection.undo() && !collection.canUndo);
   collection.setLevel(1);
-  collection.undo();
-  assert.equal(collection.levelIndex, 2);
+  assert.ok(collection.redo());
+  assert.equal(collection.levelIndex, 1);
 });
 
-test("every change is told, with the groups it touched", () => {
+test("every change is told", () => {
   const collection = fresh();
   const heard = [];
-  collection.addEventListener("change", ({ detail }) => heard.push(detail));
+  collection.addEventListener("change", ({ detail }) => heard.push(detail.kind));
   const [a, b, c] = keysOf(collection);
   collection.rename(a, "mine");
   collection.move([collection.cluster(b).ids[0]], a);
@@ -291,12 +294,7 @@ test("every change is told, with the groups it touched", () => {
   collection.undo();
   collection.redo();
   collection.setLevel(0);
-  assert.deepEqual(heard.map(({ kind }) => kind),
-    ["rename", "move", "merge", "undo", "redo", "level"]);
-  assert.deepEqual(heard[0].keys, [a]);
-  assert.deepEqual(sorted(heard[1].keys), sorted([a, b]));
-  assert.deepEqual(sorted(heard[2].keys), sorted([b, c]));
-  assert.deepEqual(sorted(heard[3].keys), sorted([b, c]));
+  assert.deepEqual(heard, ["rename", "move", "merge", "undo", "redo", "level"]);
 });
 
 test("an image knows its near-duplicates", () => {
@@ -347,35 +345,34 @@ function randomEdit(collection, random) {
 }
 
 const stateOf = ({ clusters, unclustered, levelIndex }) => ({ clusters, unclustered, levelIndex });
-const isSame = (a, b) => a.clusters === b.clusters && a.unclustered === b.unclustered &&
-  a.levelIndex === b.levelIndex;
 
 test("after any edits each image is in one place; undo and redo are exact", () => {
   for (let seed = 1; seed <= 30; seed++) {
     const random = randomFrom(seed);
     const collection = fresh({ n: 5 + below(random, 60), groups: 1 + below(random, 6),
       alone: below(random, 5), noise: seed % 2 ? "group" : "singletons", seed });
-    const states = [stateOf(collection)];
-    while (states.length < 60) {
-      const before = stateOf(collection);
+    const steps = [];
+    while (steps.length < 40) {
+      const [before, { decisions }] = [stateOf(collection), collection.log];
       const copy = JSON.stringify(before);
       randomEdit(collection, random);
       assert.equal(JSON.stringify(before), copy, "old states never change");
-      if (!isSame(before, stateOf(collection))) {
-        states.push(stateOf(collection));
-        check(collection);
+      check(collection);
+      if (collection.log.decisions !== decisions) {
+        steps.push({ before, after: stateOf(collection) });
         new Collection(collection.toDocument()); // is a sound document itself
       }
     }
-    assert.equal(collection.edited, true);
-    for (const state of [...states].reverse().slice(1)) {
+    for (const { before } of steps.toReversed()) {
+      collection.setLevel(before.levelIndex);
       assert.ok(collection.undo());
-      assert.ok(isSame(stateOf(collection), state));
+      assert.deepEqual(stateOf(collection), before);
     }
-    assert.ok(!collection.undo() && !collection.edited);
-    for (const state of states.slice(1)) {
+    assert.ok(!collection.undo());
+    for (const { after } of steps) {
+      collection.setLevel(after.levelIndex);
       assert.ok(collection.redo());
-      assert.ok(isSame(stateOf(collection), state));
+      assert.deepEqual(stateOf(collection), after);
     }
     assert.ok(!collection.redo());
     collection.undo();
@@ -384,18 +381,21 @@ test("after any edits each image is in one place; undo and redo are exact", () =
   }
 });
 
-test("200 steps can be taken back", () => {
-  const collection = fresh();
-  const [{ key }] = collection.clusters;
-  for (let i = 0; i < 300; i++) {
-    collection.rename(key, `name ${i}`);
+test("an edit does exactly what was asked, whatever came before", () => {
+  for (let seed = 1; seed <= 30; seed++) {
+    const [random, collection] = [randomFrom(seed), fresh({ seed })];
+    for (let step = 0; step < 20; step++) {
+      randomEdit(collection, random);
+      const [target] = shuffled(collection.clusters, random);
+      const { id } = collection.answer.images[step];
+      if (target) {
+        collection.move([id], target.key);
+        collection.rename(target.key, `Name ${step}`);
+        const { title, ids } = collection.cluster(target.key);
+        assert.deepEqual([title, new Set(ids)], [`Name ${step}`, new Set([...target.ids, id])]);
+      }
+    }
   }
-  let steps = 0;
-  while (collection.undo()) {
-    steps++;
-  }
-  assert.equal(steps, 200);
-  assert.equal(collection.cluster(key).title, "name 99");
 });
 
 test("the edited document reads like one of the server's", () => {
@@ -407,7 +407,7 @@ test("the edited document reads like one of the server's", () => {
   assert.deepEqual(new Collection(document).clusters.map(({ ids }) => ids),
     collection.clusters.map(({ ids }) => ids));
   assert.equal(new Collection(document).levelIndex, collection.levelIndex);
-  collection.undo();
+  collection.setLevel(collection.chosenLevelIndex);
 
   collection.rename(a, "Mine");
   collection.move([collection.cluster(b).ids[0]], a);

@@ -1,63 +1,37 @@
 // SPDX-License-Identifier: Apache-2.0
-// Saving a one-off result as a collection: the decisions that preserve its groups.
+// Saving a one-off result as a collection: its decisions and settings as the server takes them.
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
-import { planDecisions, settingsOf } from "../../web/js/collection/keeping.js";
-import { stopsOf } from "../../web/js/collection/slider-stops.js";
+import { requestOf } from "../../web/js/collection/keeping.js";
+import { sliderSettings, stopsOf } from "../../web/js/collection/slider-stops.js";
 
-const group = (ids, title = "") => ({ ids: [...ids], renamed: title !== "", title });
-const numbers = new Map([..."abcdefgh"].map((id, i) => [id, i + 1]));
-const kept = (...members) => members.map((images, id) => ({ id, members: images }));
+const numbers = new Map([..."abcd"].map((id, i) => [id, i + 1]));
+const stored = { grouping: 2, groups: new Map([["first", 0], ["second", 1]]) };
+const sent = (decision) => JSON.parse(JSON.stringify(requestOf({ lastImage: 3, ...decision }, stored, numbers, (id) => numbers.get(id))));
+const about = (group, ids) => ({ group, groupSize: ids.length, witnesses: [...ids] });
 
-/** Where each image is after the plan. */
-function applied({ steps, alone }, groups) {
-  const places = new Map(groups.flatMap(({ id, members }) => members.map((image) => [image, id])));
-  steps.forEach(({ group: to, images }, i) => images.forEach((image) => places.set(image, to ?? `new ${i}`)));
-  alone.forEach((image) => places.delete(image));
-  const lots = new Map();
-  for (const [image, place] of [...places].sort(([a], [b]) => a - b)) {
-    lots.set(place, [...lots.get(place) ?? [], image]);
-  }
-  return [...lots.values()].map((images) => images.join("")).sort();
-}
-
-test("where the server groups alike, only names are decided", () => {
-  const shown = { clusters: [group("abc", "Zoo"), group("de")], unclustered: ["f"] };
-  assert.deepEqual(planDecisions(shown, numbers, kept([4, 5], [1, 2, 3])),
-    { steps: [{ group: 1, images: [], name: "Zoo" }], alone: [] });
-});
-
-test("merges, moves and images on their own go along", () => {
-  const shown = { clusters: [group("abcde"), group("fg", "Two")], unclustered: ["h"] };
-  const groups = kept([1, 2, 3], [4, 5, 8], [6], [7]);
-  const plan = planDecisions(shown, numbers, groups);
-  assert.deepEqual(applied(plan, groups), ["12345", "67"]);
-  assert.deepEqual(plan.alone, [8]);
-  assert.equal(plan.steps.find(({ name }) => name === "Two").group, 2);
-});
-
-test("a group that was split is a new one on the server", () => {
-  const shown = { clusters: [group("abc"), group("de")], unclustered: [] };
-  const groups = kept([1, 2, 3, 4, 5]);
-  const plan = planDecisions(shown, numbers, groups);
-  assert.deepEqual(plan.steps, [{ group: null, images: [4, 5], name: null }]);
-  assert.deepEqual(applied(plan, groups), ["123", "45"]);
+test("a decision is sent with its own witnesses, and without a group that the stored cut lacks", () => {
+  assert.deepEqual(sent({ kind: "gather", ...about("first", "ab"), images: [..."abc"], groups: ["second", "other"] }),
+    { kind: "gather", grouping: 2, last_image: 3, group: 0, witnesses: [1, 2], group_size: 2, images: [1, 2, 3], groups: [1] });
+  assert.deepEqual(sent({ kind: "name", ...about("other", "ac"), text: "Zoo" }),
+    { kind: "name", grouping: 2, last_image: 3, witnesses: [1, 3], group_size: 2, text: "Zoo" });
 });
 
 test("images that the server refused are left out", () => {
-  const shown = { clusters: [group("ax"), group("yz", "Gone")], unclustered: ["w"] };
-  assert.deepEqual(planDecisions(shown, numbers, kept([1])), { steps: [], alone: [] });
+  assert.deepEqual(sent({ kind: "gather", ...about("u0", ""), images: [..."ax"], text: "" }),
+    { kind: "gather", grouping: 2, last_image: 3, into: "new", images: [1] });
+  assert.equal(sent({ kind: "gather", ...about("first", "ab"), images: ["x"] }), null);
+  assert.equal(sent({ kind: "name", ...about("other", "xy"), text: "Gone" }), null);
 });
 
 test("the slider keeps its level, and its stops until images are added", () => {
   const cut = { levels: [1, 2, 4, 8, 16], levelIndex: 1, chosenLevelIndex: 2, finestLevelIndex: 3, size: 16 };
-  const options = { strategy: "auto", clusters: "", noise: "group" };
-  const unmoved = { strategy: "auto", noise: "group", slider: "16 -1 -0.5 0 0.5" };
-  assert.deepEqual(settingsOf(cut, options), { ...unmoved, granularity: "-0.5" });
-  assert.deepEqual(settingsOf({ ...cut, levelIndex: 2 }, options), unmoved);
+  const unmoved = { slider: "16 -1 -0.5 0 0.5" };
+  assert.deepEqual(sliderSettings(cut), { ...unmoved, granularity: "-0.5" });
+  assert.deepEqual(sliderSettings({ ...cut, levelIndex: 2 }), unmoved);
   assert.deepEqual(stopsOf(unmoved, 16), [-1, -0.5, 0, 0.5]);
   assert.deepEqual(stopsOf(unmoved, 17), stopsOf({}, 17));
-  assert.deepEqual(settingsOf({ ...cut, levelIndex: 3, byEvent: true }, {}), { granularity: "0.5" });
+  assert.deepEqual(sliderSettings({ ...cut, levelIndex: 3, byEvent: true }), { granularity: "0.5" });
 });

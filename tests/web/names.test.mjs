@@ -58,9 +58,11 @@ test("a merged group is described from all its parts, once; undo brings the old 
   collection.redo();
   assert.deepEqual([collection.cluster(key).title, collection.outdated], ["Both", []]);
 
-  const restored = new Collection(answer());
+  collection.move([a.ids[0]], "unclustered");
+  assert.deepEqual([collection.cluster(key).title, collection.outdated], ["Both", []], "a move renames no group");
+
+  const restored = new Collection(answer(), { log: collection.log });
   restored.texts = structuredClone(collection.texts);
-  restored.replay(collection.journal);
   assert.deepEqual(titlesOf(restored), titlesOf(collection));
 });
 

@@ -5,8 +5,7 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
 
-import { corrected } from "../../web/js/collection/corrections.js";
-import { makeGroup } from "../../web/js/collection/group.js";
+import { decidedGroups } from "../../web/js/collection/decided-groups.js";
 import { fileName } from "../../web/js/export/folder-names.js";
 
 function readCases(name, separator) {
@@ -24,20 +23,20 @@ test("file names are made portable as the program does", () => {
 
 test("edits are replayed on other groupings as the server does", () => {
   const images = [..."12345678"];
-  const group = (key, ids) => makeGroup({ key, ids: [...ids] });
+  const aboutA = { group: "a", groupSize: 3, witnesses: [..."123"], lastImage: 8 };
   const edits = {
-    merge: { ids: [..."123456"], group: group("a", "123456") },
-    move: { ids: ["4"], group: group("a", "1234") },
-    split: { ids: ["1", "2"], group: group("z", "12"), isApart: true },
-    ungroup: { ids: ["3"], group: null },
+    merge: { kind: "gather", ...aboutA, images: [..."123456"] },
+    move: { kind: "gather", ...aboutA, images: ["4"] },
+    split: { kind: "gather", group: "z", groupSize: 0, witnesses: [], images: ["1", "2"] },
+    ungroup: { kind: "gather", group: null, groupSize: 0, witnesses: [], images: ["3"] },
+    name: { kind: "name", ...aboutA, text: "Mine" },
   };
-  // The page and the server may choose different keys, so compare only which images are together.
-  const partition = (keys) => [...keys].map((key) => (key === "-" ? -1 : keys.indexOf(key)));
   for (const [edit, before, expected] of readCases("corrections.txt", / +/)) {
-    const membersOf = (key) => images.filter((_, i) => before[i] === key);
-    const groups = [...new Set(before.replaceAll("-", ""))].map((key) => group(key, membersOf(key)));
-    const after = corrected({ groups, unclustered: membersOf("-") }, edits[edit]);
-    const keys = images.map((id) => after.groups.find(({ ids }) => ids.includes(id))?.key ?? "-");
-    assert.deepEqual(partition(keys), partition(expected), `${edit} on ${before}`);
+    const membersOf = (id) => images.filter((_, i) => before[i] === id);
+    const found = [...new Set(before.replaceAll("-", ""))].sort().map((id) => ({ id, ids: membersOf(id), theme: null }));
+    const { slots } = decidedGroups(found, membersOf("-"), [edits[edit]], { numberOf: Number, byCategory: false, otherTheme: null });
+    const letters = images.map((image) => slots.find(({ members }) => members.has(image)) ?? { id: "-" })
+      .map(({ id, name }) => (name ? id.toUpperCase() : id));
+    assert.equal(letters.join(""), expected, `${edit} on ${before}`);
   }
 });

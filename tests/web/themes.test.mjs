@@ -1,11 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
-// Themes of a one-off result: their order, edits and exports, and what saving makes of the edits.
+// Themes of a one-off result: their order, edits and exports.
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
 import { Collection } from "../../web/js/collection/collection.js";
-import { planThemes } from "../../web/js/collection/keeping.js";
 import { actionOf } from "../../web/js/collection/kept-state.js";
 import { cleanThemeName, listThemes } from "../../web/js/collection/themes.js";
 import { toCsv } from "../../web/js/export/csv.js";
@@ -49,7 +48,7 @@ test("a result without themes gets none by editing", () => {
 test("a group is saved with the label that it was sorted by", () => {
   const answer = makeAnswer({ n: 30, groups: 2 });
   answer.clusters[0].label_key = "dogs/dog/";
-  assert.deepEqual(new Collection(answer).uneditedGroups.map(({ labelKey }) => labelKey), ["dogs/dog/", undefined]);
+  assert.deepEqual(new Collection(answer).uneditedGroups().map(({ labelKey }) => labelKey), ["dogs/dog/", undefined]);
 });
 
 test("a theme that is not a string is refused", () => {
@@ -66,8 +65,7 @@ test("themes are renamed and merged, groups are moved, and all of it is undone a
   collection.moveToTheme([groupsOf(collection, "Food")[0].key], "Dogs");
   assert.deepEqual(contents(collection), ["Pets 3", "Dogs 1", "Food 1", "Other photos 1"]);
 
-  const again = new Collection(themedAnswer());
-  again.replay(structuredClone(collection.journal));
+  const again = new Collection(themedAnswer(), { log: collection.log });
   assert.deepEqual(again.toDocument(), collection.toDocument());
   while (collection.undo());
   assert.deepEqual(contents(collection), first);
@@ -118,20 +116,6 @@ test("exports carry the edited themes, and a name is never a formula", () => {
 test("a typed name fits the server's limit and ends with a whole character", () => {
   assert.equal(cleanThemeName(" Our\n dogs "), "Our dogs");
   assert.equal(cleanThemeName("🐕".repeat(40)), "🐕".repeat(31));
-});
-
-test("saving repeats renames, and moves the groups that are still elsewhere", () => {
-  const collection = new Collection(themedAnswer());
-  const numbers = new Map(collection.answer.images.map(({ id }, number) => [id, number]));
-  const kept = (themes) => collection.clusters.map(({ ids }, id) =>
-    ({ id, theme: themes[id], members: ids.map((image) => numbers.get(image)) }));
-  collection.renameTheme("Dogs", "Pets");
-  collection.renameTheme("Sports", "Games");
-  collection.moveToTheme([collection.clusters[3].key], "Pets");
-  assert.deepEqual(planThemes(collection, numbers, kept(THEMES.with(5, "Tennis"))).map(JSON.stringify).sort(), [
-    { kind: "theme", theme: "Dogs", text: "Pets" }, { kind: "theme", group: 3, text: "Pets" },
-    { kind: "theme", group: 5, text: "Games" }].map(JSON.stringify).sort());
-  assert.deepEqual(planThemes(collection, numbers, kept([])), [], "the server found no themes");
 });
 
 test("a collection's decisions about themes are told like the page's own edits", () => {

@@ -13,7 +13,7 @@ import { button, element } from "./ui/element.js";
 import { keepNote } from "./ui/keep-note.js";
 import { say } from "./ui/live.js";
 import { reportFailure } from "./ui/notice-list.js";
-import { keptPlace } from "./ui/route.js";
+import { addressValues, keptPlace, noteInAddress, resultAddress, resultGrouping } from "./ui/route.js";
 import { openSettings, setting, settingsSection } from "./ui/settings.js";
 import "./ui/image-chooser.js";
 import "./ui/work-progress.js";
@@ -29,8 +29,9 @@ const last = new LastResult();
 let results = null; // <ic-results>, once there was a result
 
 let images = new ImageStore();
-let shown = null; // {collection, images, how, options, names} of the last result
-const others = new Map(); // earlier results for the same images, by criterion
+let shown = null; // {collection, images, options, seconds, isPreview, names}: the last result's grouping that is shown
+const others = new Map(); // its other groupings, by criterion; all share one log of decisions
+let code = null; // the modules for results, once they are loaded
 let kept = null; // <ic-collection>, once one was opened
 let list = null; // <ic-collections>, once the server was asked
 let canKeep = false; // whether the server keeps collections for this page
@@ -42,8 +43,8 @@ let server = null; // what GET /v1/info says
 /** The results need half of the code. */
 async function loadResults() {
   try {
-    return await Promise.all([import("./collection/collection.js"), import("./ui/results-view.js"),
-      import("./ui/result-names.js")]);
+    code ??= Object.assign({}, ...await Promise.all([import("./collection/collection.js"),
+      import("./collection/stored-result.js"), import("./ui/results-view.js"), import("./ui/result-names.js")]));
   } catch {
     throw new ApiError("connection");
   }
@@ -52,6 +53,7 @@ async function loadResults() {
 /** Show one view of the page: "choose", "working", "results" or "kept". */
 function show(view) {
   chooser.hidden = view !== "choose";
+  chooser.takesDrops = view === "results";
   progress.hidden = view !== "working";
   if (results) {
     results.hidden = view !== "results";
@@ -83,7 +85,7 @@ async function showSettings() {
   openSettings(() => {
     const { text, lang } = document.body.dataset.view === "results" ? reasonOf(shown.collection) : {};
     return [settingsSection(t("settings.result"), text === undefined ? [] : [
-      element("p", { className: "reason" }, element("span", { lang }, text), ` (${formatDuration(shown.how.seconds)})`),
+      element("p", { className: "reason" }, element("span", { lang }, text), ` (${formatDuration(shown.seconds)})`),
       setting(t("settings.again"), () => {
         images = chooser.store = shown.images;
         work(chooser.settings.options);
@@ -224,12 +226,15 @@ function noteOnKeeping() {
 
 const notes = () => [notices, noteOnKeeping(), shown.names.progress];
 
+/** The groupings of the last result; the one that is shown comes last. */
+const runs = () => [...others.values(), shown];
+
 /** Save the result, and open a view of it. Resolves to the collection, unless the user cancels. */
 async function keepResult(view) {
-  const { askToKeep } = await import("./ui/collection/keep-dialog.js");
-  const { collection, images: sent, options } = shown;
-  const id = await askToKeep(collection, sent, options);
-  if (id !== null) {
+  const { askToKeep, tellLeftOut } = await import("./ui/collection/keep-dialog.js");
+  const { collection, images: sent } = shown;
+  const saved = await askToKeep(runs(), sent, server?.limits);
+  if (saved) {
     shown.names.close();
     sent.clear();
     shown = null; // the collection has it all
@@ -238,10 +243,11 @@ async function keepResult(view) {
       last.forget();
     }
     clearChoice();
-    await openCollection(id, view);
+    await openCollection(saved.id, view + saved.query);
     say(t("kept.done"));
+    tellLeftOut(saved.leftOut);
   }
-  return id === null ? undefined : kept.collection;
+  return saved ? kept.collection : undefined;
 }
 
 // ---- Choosing ----
@@ -278,38 +284,48 @@ async function offerLastResult() {
       actions: [{ label: t("choose.backToResult"), run: backToResult }, ...forget()] }));
   } else if (found) {
     notices.show("last", () => ({ tone: "info", text: t("last.needsPhotos"), actions: forget(),
-      list: () => found.files.map(({ path }) => path) }));
+      list: () => found.result.files.map(({ path }) => path) }));
   }
 }
 
 /** Take up what the browser has kept, with its own photos or those chosen again. */
 async function restore(found) {
-  const photos = found && (found.photos ?? photosOf(found, [...images]));
+  const photos = found && (found.photos ?? photosOf(found.result, [...images]));
   if (!photos) {
     return false;
   }
-  const [[{ Collection }, { Results }, { ResultNames }]] = await Promise.all([loadResults(), showCollections()]);
-  const collection = new Collection(found.answer);
+  await Promise.all([loadResults(), showCollections()]);
   const store = new ImageStore();
   store.add(photos);
-  store.takeThumbnails(found.answer);
-  collection.texts = found.texts ?? collection.texts;
-  collection.replay(found.journal);
-  if (found.isPreview && collection.texts.round === 0) {
-    collection.expireDescriptions(); // the page was left before the better names came
-  }
-  results ??= new Results();
-  shown = { collection, images: store, how: { seconds: found.seconds, notes }, options: found.options,
-    names: new ResultNames(collection, store, found.options) };
-  last.follow(found.id, collection);
+  store.skipped = found.result.skipped ?? [];
+  const all = code.reopen(found).map((run) => ({ ...run, images: store }));
+  all.forEach(({ collection }) => store.takeThumbnails(collection.answer));
+  all.slice(0, -1).forEach((run) => others.set(run.collection.scope, run));
+  adopt(all.at(-1));
+  last.follow({ id: found.result.id, runs: runs(), images: store });
   return true;
 }
 
 async function backToResult() {
   if (shown || await restore(await last.find())) {
-    history.pushState({ view: "results" }, "", location.pathname);
+    history.pushState({ view: "results" }, "", addressOfShown());
     showResults();
     say(t("app.restored"));
+  }
+}
+
+/** From now on the chooser has the result's photos. What is removed there stays in the result. */
+function chooseFromResult() {
+  images = chooser.store = shown.images.copy();
+}
+
+/** Photos that were dropped on the result join it, unless a limit or the user's setting holds them in the chooser. */
+async function joinResult() {
+  show("choose");
+  if (startsAtOnce.checked && !chooser.isBlocked) {
+    await work(shown.options);
+  } else {
+    history.pushState({ view: "choose", hasPhotos: true }, "", location.pathname);
   }
 }
 
@@ -317,7 +333,7 @@ async function backToResult() {
 async function takeChosen() {
   const found = shown ? null : await last.find();
   if (found && !found.photos && await restore(found)) {
-    if (images.size === found.files.length) { // others may be meant for a new result
+    if (images.size === found.result.files.length) { // others may be meant for a new result
       images.clear();
     }
     await backToResult();
@@ -333,6 +349,14 @@ async function forgetResult() {
 }
 
 // ---- Working ----
+
+/** The decisions for a run of the chosen images: those of the last result, if any of its photos is among them. */
+function logForChosen() {
+  const known = [...images].filter(({ id }) => shown?.images.get(id));
+  const replaced = new Set(known.filter(({ id, file }) => shown.images.get(id).file !== file).map(({ id }) => id));
+  return replaced.size === known.length ? undefined
+    : replaced.size > 0 ? shown.collection.log.without(replaced) : shown.collection.log;
+}
 
 /**
  * @param {Record<string, string>} [otherOptions] in place of the chooser's, for the images of the result shown
@@ -359,27 +383,22 @@ async function work(otherOptions, throwsRefusal = false, effort = "") {
         onProgress: (done, total) => progress.update({ stage: "preparing", done, total }) });
     }
     // Before anything is sent: a server that ends after its answer cannot give the code to show it.
-    const [{ Collection }, { Results }, { ResultNames }] = await modules;
-    let names = null;
+    await modules;
+    let run = null;
     const { answer, final } = await clusterWithPreview(images, { originals, signal,
       options: images.anyForeign ? { ...options, thumbnails: "foreign" } : options,
-      onProgress: (event) => (names ? names.showProgress(event) : progress.update(event)) });
+      onProgress: (event) => (run ? run.names.showProgress(event) : progress.update(event)) });
     const seconds = progress.stop();
-    const collection = new Collection(answer);
+    const collection = new code.Collection(answer, { log: logForChosen(), options, skipped: images.skipped });
     images.takeThumbnails(answer);
     describePhotos(answer, (id) => (!originals && images.get(id)?.format ? images.get(id) : null));
-    results ??= new Results();
-    last.save(collection, [...images], { options, seconds, isPreview: final !== null });
-    names = new ResultNames(collection, images, options);
-    if (otherOptions) {
-      others.set(criterionOf(shown.options), shown);
-      others.delete(criterionOf(options));
-    } else {
-      others.clear();
-    }
-    finish(collection, { seconds, notes }, options, names);
+    run = { collection, images, options, seconds, isPreview: final !== null };
+    finish(run);
     if (final) {
-      names.awaitFinal(final, abort).then((hasCome) => hasCome && last.finish(collection));
+      run.names.awaitFinal(final, abort).then((hasCome) => {
+        run.isPreview = !hasCome;
+        return hasCome && last.holds(collection) && last.save(runs(), run.images);
+      });
     }
   } catch (error) {
     if (throwsRefusal && error.code === "refused") {
@@ -424,15 +443,15 @@ async function giveUp(error) {
 
 /** Put the results into the page, from which a kept collection takes them. */
 function drawResults() {
-  const { collection, images: sent, how, options } = shown;
+  const { collection, images: sent, seconds, options } = shown;
   progress.after(results);
   results.hidden = false;
   results.addEventListener("restart", restart); // once, however often this is said
   results.addEventListener("settings", showSettings);
-  const existing = [...others.values(), shown].map((one) => one.options);
+  const existing = runs().map((one) => one.options);
   const starts = { found: canKeep && !isOwn(options) ? options : undefined, keepsConfirmed: canKeep, start: startMine };
   const groupings = () => ({ shown: options, existing, mine: existing.filter(isOwn).at(-1), canAdd: true, choose: showBy, starts });
-  results.show(collection, sent, { ...how, groupings, save: canKeep ? keepResult : null });
+  results.show(collection, sent, { seconds, notes, groupings, save: canKeep ? keepResult : null });
 }
 
 /** Only a collection learns from corrections, and keeps them in other groups. Names alone need none. */
@@ -447,33 +466,81 @@ async function startMine(how) {
 /** Group by something else. The first time, the images are sent again. */
 async function showBy(wanted) {
   const other = others.get(criterionOf(wanted));
-  if (!other) {
+  if (other) {
+    enter(other);
+    drawResults();
+    results.focusGroupBy();
+  } else {
     images = chooser.store = shown.images;
     await work(withCriterion(shown.options, wanted), true);
-    return;
   }
-  const [, , { ResultNames }] = await loadResults();
-  shown.names.close();
-  others.set(criterionOf(shown.options), shown);
-  shown = other;
-  const { collection, images: sent, options, how: { seconds } } = shown;
-  shown.names = new ResultNames(collection, sent, options);
-  last.save(collection, [...sent], { options, seconds, isPreview: false });
-  drawResults();
-  results.focusGroupBy();
 }
 
-function finish(collection, how, options, names) {
+/** Make a grouping the one that is shown. Those of other photos are dropped. */
+function adopt(run) {
   shown?.names.close();
-  if (shown && shown.images !== images) {
+  if (shown?.images === run.images) {
+    others.set(shown.collection.scope, shown);
+    others.delete(run.collection.scope);
+  } else if (shown) {
     shown.images.clear();
+    others.clear();
   }
-  shown = { collection, images, how, options, names };
-  history.pushState({ view: "results" }, "", location.pathname);
+  results ??= new code.Results();
+  shown = Object.assign(run, { names: new code.ResultNames(run.collection, run.images, run.options) });
+  run.collection.addEventListener("change", noteStop);
+}
+
+/** Adopt a grouping, store it, and give it an entry in the history, unless the address has asked for it. */
+function enter(run) {
+  const asked = isInResults() && resultGrouping();
+  adopt(run);
+  if (asked && criterionOf(asked.wanted) === run.collection.scope) {
+    goToStop(asked.stop);
+    noteStop();
+  } else {
+    history.pushState({ view: "results" }, "", addressOfShown());
+  }
+  last.save(runs(), run.images);
+}
+
+function finish(run) {
+  enter(run);
   show("results");
   drawResults();
   scrollTo(0, 0);
   results.focusTitle();
+}
+
+const stopOfShown = () => shown.collection.levelIndex - shown.collection.chosenLevelIndex;
+const addressOfShown = () => resultAddress(shown.options, stopOfShown());
+
+function goToStop(stop) {
+  const { collection } = shown;
+  collection.setLevel(Math.max(0, Math.min(collection.chosenLevelIndex + stop, collection.levels.length - 1)));
+}
+
+function noteStop() {
+  const asked = shown && !keptPlace() && resultGrouping();
+  if (asked && criterionOf(asked.wanted) === shown.collection.scope && asked.stop !== stopOfShown()) {
+    noteInAddress({ stop: stopOfShown() || null });
+  }
+}
+
+/** Show the grouping and the slider's stop that the address names. */
+async function followAddress() {
+  const asked = resultGrouping();
+  if (asked && criterionOf(asked.wanted) === shown.collection.scope) {
+    goToStop(asked.stop);
+  } else if (asked) {
+    await showBy(asked.wanted).catch(() => {}); // What the server refuses is taken out of the address below.
+  }
+  const now = resultGrouping();
+  if (document.body.dataset.view === "results" && (!now || criterionOf(now.wanted) !== shown.collection.scope)) {
+    const { group, image } = Object.fromEntries(addressValues());
+    history.replaceState({ ...history.state, view: "results" }, "", addressOfShown());
+    noteInAddress(now ? {} : { group, image });
+  }
 }
 
 function showResults() {
@@ -500,16 +567,18 @@ function onHistory() {
   if (keptPlace()) {
     showKept();
   } else if (!toResults) {
-    if (shown?.images === images) {
-      images = images.copy(); // what is removed from now on stays in the result
-      chooser.store = images;
+    if (shown && (shown.images === images || (chooser.takesDrops && images.size === 0))) {
+      chooseFromResult();
     }
-    history.replaceState({ view: "choose" }, "", location.pathname);
+    history.replaceState({ view: "choose", hasPhotos: Boolean(shown) && images.size > 0 }, "", location.pathname);
     show("choose");
     offerLastResult();
     chooser.focus();
-  } else if (results.hidden || !results.isConnected) {
-    showResults();
+  } else {
+    if (results.hidden || !results.isConnected) {
+      showResults();
+    }
+    followAddress();
   }
 }
 
@@ -523,7 +592,7 @@ async function canReturnTo(id) {
 
 /** Show what was shown before a reload, at the same place, or else the last collection. */
 async function begin() {
-  const { view, top = 0 } = history.state ?? {};
+  const { view, top = 0, hasPhotos } = history.state ?? {};
   const isShared = location.hash === "#shared";
   const lastId = !view && !location.hash && remembered(LAST_COLLECTION, "", null);
   chooser.hidden = Boolean(isInResults() || lastId || keptPlace());
@@ -535,8 +604,12 @@ async function begin() {
   } else if (isInResults() && await restore(await last.find()).catch(() => false)) {
     showResults();
     requestAnimationFrame(() => requestAnimationFrame(() => scrollTo(0, top))); // the wall has its height
+    await followAddress();
   } else {
-    history.replaceState({ view: "choose" }, "", location.pathname);
+    if (hasPhotos && await restore(await last.find()).catch(() => false)) {
+      chooseFromResult();
+    }
+    history.replaceState({ view: "choose", hasPhotos }, "", location.pathname);
     show("choose");
     await (isShared ? chooser.take(takeShared()) : offerLastResult());
   }
@@ -546,7 +619,8 @@ last.addEventListener("change", () => shown && results.querySelector(".keep")?.r
 chooser.notices = notices;
 chooser.store = images;
 chooser.addEventListener("start", () => work());
-chooser.addEventListener("chosen", takeChosen);
+chooser.addEventListener("coming", () => chooser.takesDrops && chooseFromResult());
+chooser.addEventListener("chosen", () => (chooser.takesDrops ? joinResult() : takeChosen()));
 progress.addEventListener("cancel", () => abort?.abort());
 progress.addEventListener("quicker", ({ detail }) => abort?.abort({ effort: detail }));
 progress.addEventListener("again", () => work(switchOptions));

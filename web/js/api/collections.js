@@ -45,7 +45,7 @@ import { ApiError, info, problem } from "./client.js";
  * @typedef {{kind: string, group?: number, into?: "new"|"none", groups?: number[],
  *   images?: number[], instead?: number[], theme?: string, text?: string, on?: boolean, grouping?: number,
  *   person?: number, other?: number, faces?: number[], album?: number, before?: number, follow?: boolean,
- *   continues?: boolean}} Decision
+ *   continues?: boolean, last_image?: number, witnesses?: number[], group_size?: number}} Decision
  * @typedef {{id: number, kind: string, group: number|null, images: number[], text: string|null,
  *   instead?: number[], album?: number, undone: boolean, redoable: boolean, holds: boolean, continues: boolean}} MadeDecision
  * @typedef {{revision: Revision, group: number|null, followers?: {image: number}[]}} Decided
@@ -104,14 +104,15 @@ function parseResponse(text, etag) {
 
 /**
  * @param {string} path
- * @param {How & {method?: string, revision?: Revision, body?: object}} [how]
- *   `body` is sent as JSON unless it is a form
+ * @param {How & {method?: string, revision?: Revision, body?: object, key?: string}} [how]
+ *   `body` is sent as JSON unless it is a form; a request that is repeated with the same `key` takes effect once
  * @returns {Promise<any>}
  */
-export async function ask(path, { method = "GET", revision, body, signal } = {}) {
+export async function ask(path, { method = "GET", revision, body, key, signal } = {}) {
   const isForm = body instanceof FormData; // The browser sets a form's content type.
   const headers = {
     ...(revision && { "if-match": revision }),
+    ...(key && { "idempotency-key": key }),
     ...(body && !isForm && { "content-type": "application/json" }),
   };
   try {
@@ -141,10 +142,10 @@ export const collection = (id, how) => ask(pathOf(id), how);
 
 /**
  * Create a collection for a folder on the server, or for uploads.
- * @type {(wanted: {name: string, folder?: string, settings?: Record<string, string>}) =>
+ * @type {(wanted: {name: string, folder?: string, settings?: Record<string, string>}, key?: string) =>
  *   Promise<Summary>}
  */
-export const createCollection = (wanted) => ask("v1/collections", { method: "POST", body: wanted });
+export const createCollection = (wanted, key) => ask("v1/collections", { method: "POST", body: wanted, key });
 
 /** @type {(id: string, revision: Revision, name: string) => Promise<Collection>} */
 export const renameCollection = (id, revision, name) =>

@@ -1,76 +1,144 @@
-// The result as the user edits it: groups that are renamed, changed, merged, cut anew, and undone.
+// A one-off result as the user sees it: one cut of the server's answer, with the user's decisions replayed over it.
 
+import { t } from "../i18n.js";
 import { knownDate, startOf } from "../insight/dates.js";
 import { readAnswer } from "./answer.js";
-import { Cutter } from "./cuts.js";
+import { criterionOf, isByCategory } from "./criterion.js";
+import { Cutter, largestFirst } from "./cuts.js";
+import { categoryId, commonest, decidedGroups } from "./decided-groups.js";
+import { DecisionLog, witnessesOf } from "./decision-log.js";
 import { editedDocument } from "./document.js";
-import { cutState, finestLevel, merged, moved, placeOf, relevelled, withName, withThemeEdit } from "./edits.js";
-import { cleanName } from "./group.js";
-import { History } from "./history.js";
-import { Texts } from "./texts.js";
-import { listThemes, renameAction, themeOfMost } from "./themes.js";
+import { capitalised, changed, cleanName, makeGroup, withMembers } from "./group.js";
+import { fingerprint, Texts } from "./texts.js";
+import { listThemes, OTHER_THEME, renameAction } from "./themes.js";
 
 const OUTLIER_SCORE = 0.6; // from here on an image is unusual in its group
 const MAX_OUTLIERS = 200;
 
 /**
- * "change": `kind` is that of the step, undo, redo, or "names" where only descriptions are new; `keys`
- * are the groups that it touched.
+ * @typedef {object} State
+ * @property {number} level index into the levels
+ * @property {import("./group.js").Group[]} groups the largest first
+ * @property {string[]} unclustered
+ * @property {Map<string, import("./decided-groups.js").Slot>} slots of the groups, by key
+ * @property {Map<string, string>} places the key of each grouped image
+ * @property {import("./decision-log.js").Decision[]} decisions those that were replayed
+ * @property {boolean} rearranged some of them move images
  */
-class CollectionEvent extends Event {
-  constructor(kind, keys) {
-    super("change");
-    this.detail = { kind, keys };
-  }
-}
 
-/** @returns {string[]} keys of the groups that differ between two states */
-function touched(before, after) {
-  const keysOnlyIn = (some, others) => {
-    const same = new Set(others.groups);
-    return some.groups.filter((group) => !same.has(group)).map(({ key }) => key);
-  };
-  return [...new Set([...keysOnlyIn(before, after), ...keysOnlyIn(after, before)])];
+/** "change": `kind` is that of the step, "undo", "redo", "level", or "names" where only descriptions are new. */
+class CollectionEvent extends Event {
+  constructor(kind) {
+    super("change");
+    this.detail = { kind };
+  }
 }
 
 /** Sends "change" after every edit. Each image is in exactly one place at all times. */
 export class Collection extends EventTarget {
-  /** Whether the groups are categories, which keep their names whichever images they have. */
-  byCategory = false;
   #answer;
   #cutter;
-  #history;
   #texts;
-  #first; // the state as the server gave it
-  #made = 0; // groups made by the user
+  #level;
+  #skipped;
+  #found; // by level
+  #replayed = null; // {decisions, state}: the last replay, and the log's decisions at the time
   #outliers = new WeakMap(); // by state
-  #themes; // by state
-  #finest = new WeakMap(); // by the corrections of a state
-  /** Every edit so far as `[method, ...arguments]`, for `replay`. */
-  journal = [];
+  #themes = new WeakMap(); // by state
+  #finest = new WeakMap(); // by the log's decisions
 
   /**
    * @param {object} document the server's result document
+   * @param {object} [how]
+   * @param {DecisionLog} [how.log] shared with the other groupings of these photos
+   * @param {Record<string, string>} [how.options] those that the server was given
+   * @param {{path: string, why: string}[]} [how.skipped] chosen files that were not sent
    * @throws {import("./answer.js").AnswerError} where it makes no sense
    */
-  constructor(document) {
+  constructor(document, { log = new DecisionLog(), options = {}, skipped = [] } = {}) {
     super();
+    this.log = log;
+    /** Which of the log's decisions apply. */
+    this.scope = criterionOf(options);
+    /** Whether the groups are categories, which keep their names whichever images they have. */
+    this.byCategory = isByCategory(options);
+    this.#skipped = skipped;
     this.#read(document);
-    this.#first = cutState(this.#cutter, this.#cutter.chosenIndex);
-    this.#history = new History(this.#first);
+    this.#level = this.#cutter.chosenIndex;
+    log.addImages(this.#answer.rows.keys());
   }
 
   #read(document) {
     this.#answer = readAnswer(document);
     this.#cutter = new Cutter(this.#answer);
-    this.#themes = new WeakMap();
+    this.#found = new Map();
     this.#texts ??= new Texts(this.#answer.rows);
     document.clusters.forEach((cluster) => this.#texts.set(cluster.image_ids, cluster));
   }
 
-  get #state() {
-    return this.#texts.shown(this.#history.state);
+  // ---- Replaying ----
+
+  /** The groups of a level before any edit. Their ids are the same in each run that finds them. */
+  #foundAt(level) {
+    if (!this.#found.has(level)) {
+      const { groups, unclustered } = this.#cutter.cut(level);
+      const isCategory = ({ description }) =>
+        this.byCategory && description && groups.filter((other) => other.description === description).length === 1;
+      this.#found.set(level, { unclustered, found: groups.map((group) => ({ group, ids: group.ids,
+        id: isCategory(group) ? categoryId(group.description) : `f${fingerprint(group.ids.map((id) => this.log.numberOf(id)))}`,
+        theme: commonest(group.ids.map((id) => this.#clusterFound(id).theme ?? null)) })) });
+    }
+    return this.#found.get(level);
   }
+
+  /** The cluster of the server's document that has this image. */
+  #clusterFound(id) {
+    const { document: { clusters }, home, rows } = this.#answer;
+    return clusters[home[rows.get(id)]];
+  }
+
+  get #decisions() {
+    return this.log.decisions.filter(({ scope, undone }) => scope === this.scope && !undone);
+  }
+
+  #replay(level) {
+    const { found, unclustered } = this.#foundAt(level);
+    return decidedGroups(found, unclustered, this.#decisions, { numberOf: (id) => this.log.numberOf(id),
+      byCategory: this.byCategory, otherTheme: found.some(({ theme }) => theme) ? OTHER_THEME[this.language] : null });
+  }
+
+  /** @returns {State} */
+  get #state() {
+    if (this.#replayed?.decisions !== this.log.decisions || this.#replayed.state.level !== this.#level) {
+      const found = new Map(this.#foundAt(this.#level).found.map(({ id, group }) => [id, group]));
+      const { slots, unclustered } = this.#replay(this.#level);
+      const groups = slots.map((slot) => this.#texts.described(this.#groupOf(slot, found)));
+      const decisions = this.#decisions;
+      this.#replayed = { decisions: this.log.decisions, state: { level: this.#level, unclustered, decisions,
+        slots: new Map(groups.map(({ key }, index) => [key, slots[index]])),
+        places: new Map(groups.flatMap(({ key, ids }) => ids.map((id) => [id, key]))),
+        groups: largestFirst(groups), rearranged: decisions.some(({ kind }) => kind === "gather") } };
+    }
+    return this.#replayed.state;
+  }
+
+  /** A new or merged group needs a description, unless it has had one or the server has one for exactly these images. */
+  #groupOf({ id, members, name, formedOf }, found) {
+    let group = found.get(id)
+      ?? makeGroup({ key: id, ids: [...members], basis: [], edited: true, flagged: [...found.values()][0]?.flagged });
+    if (formedOf) {
+      const node = found.has(id) ? this.#cutter.nodeOf(formedOf) : -1;
+      const whole = node >= 0 ? this.#cutter.group(node) : null;
+      const covers = [group, ...found.values()].map(({ cover }) => cover).filter((cover) => !group.flagged.has(cover));
+      const isNamed = this.#texts.has(formedOf) || (whole?.description && this.#cutter.namesAllLevels);
+      const parts = withMembers(group, new Set(formedOf), whole?.representatives ?? covers);
+      group = changed(parts, { description: whole?.description || group.description, basis: isNamed ? parts.ids : [] });
+    }
+    group = withMembers(group, members);
+    return name ? changed(group, { name }) : group;
+  }
+
+  // ---- What is shown ----
 
   /** The server's document, untouched. */
   get answer() {
@@ -99,9 +167,10 @@ export class Collection extends EventTarget {
     return this.answer.timings ?? {};
   }
 
-  /** @returns {{file: string, reason: string, code: string}[]} files that could not be read */
+  /** @returns {{file: string, reason: string, code: string}[]} files that could not be read, or were not sent */
   get errors() {
-    return this.answer.errors ?? [];
+    return [...this.answer.errors ?? [],
+      ...this.#skipped.map(({ path, why }) => ({ file: path, reason: t(`choose.why.${why}`), code: "skipped" }))];
   }
 
   /** How many images there are. */
@@ -115,7 +184,7 @@ export class Collection extends EventTarget {
   }
 
   get levelIndex() {
-    return this.#state.level;
+    return this.#level;
   }
 
   /** The level that the server chose. */
@@ -130,11 +199,19 @@ export class Collection extends EventTarget {
 
   /** The slider's last stop: finer levels have fewer groups. */
   get finestLevelIndex() {
-    const { corrections, level } = this.#state;
-    if (!this.#finest.has(corrections)) {
-      this.#finest.set(corrections, finestLevel(this.#state, this.#cutter));
+    const { decisions } = this.log;
+    if (!this.#finest.has(decisions)) {
+      let level = this.chosenLevelIndex;
+      for (let count = this.#replay(level).slots.length; level + 1 < this.levels.length; level++) {
+        const finer = this.#replay(level + 1).slots.length;
+        if (finer < count) {
+          break;
+        }
+        count = finer;
+      }
+      this.#finest.set(decisions, level);
     }
-    return Math.max(this.#finest.get(corrections), level);
+    return Math.max(this.#finest.get(decisions), this.#level);
   }
 
   /** @returns {import("./group.js").Group[]} the largest first */
@@ -157,21 +234,17 @@ export class Collection extends EventTarget {
 
   /** @returns {string|null} the theme of an image that the server left without a group */
   themeOfSingle(id) {
-    return placeOf(this.#first, id) === null ? this.themeOf({ ids: [id] }) : null;
+    const { image_ids: ids, unclustered } = this.#clusterFound(id);
+    return unclustered || (ids.length === 1 && !this.byEvent) ? this.#themeOfUngrouped(id) : null;
   }
 
-  /** @returns {string|null} the theme that most images of a group have, at any level and after any edit */
-  themeOf({ ids }) {
-    return this.#themeAfter(this.themeEdits, ids);
+  #themeOfUngrouped(id) {
+    return this.#state.decisions.reduce((now, { theme, text }) => (theme === now ? text : now), this.#clusterFound(id).theme ?? null);
   }
 
-  #themeAfter(edits, ids) {
-    const { document: { clusters }, home, rows } = this.#answer;
-    return themeOfMost(ids, (id) => clusters[home[rows.get(id)]].theme ?? null, edits);
-  }
-
-  get themeEdits() {
-    return this.#state.themeEdits;
+  /** @returns {string|null} */
+  themeOf({ key }) {
+    return this.#state.slots.get(key)?.theme ?? null;
   }
 
   /** @returns {string[]} ids of the images that are in no group */
@@ -183,10 +256,10 @@ export class Collection extends EventTarget {
   get outliers() {
     const state = this.#state;
     if (!this.#outliers.has(state)) {
-      const moved = new Set(state.corrections.flatMap(({ ids, isMerge }) => (isMerge ? [] : ids)));
+      const moved = new Set(state.decisions.flatMap(({ images = [], groups }) => (groups ? [] : images)));
       this.#outliers.set(state, this.answer.images
         .filter(({ outlier_score: score }) => score >= OUTLIER_SCORE)
-        .filter(({ id }) => placeOf(state, id) !== null && !moved.has(id))
+        .filter(({ id }) => state.places.has(id) && !moved.has(id))
         .sort((a, b) => b.outlier_score - a.outlier_score)
         .slice(0, MAX_OUTLIERS)
         .map(({ id }) => id));
@@ -196,7 +269,7 @@ export class Collection extends EventTarget {
 
   /** Whether anything differs from what the server gave. */
   get edited() {
-    return this.#history.state !== this.#first;
+    return this.#level !== this.chosenLevelIndex || this.#state.decisions.length > 0;
   }
 
   /** Whether images were moved or groups merged. */
@@ -204,21 +277,24 @@ export class Collection extends EventTarget {
     return this.#state.rearranged;
   }
 
-  /** @returns {import("./edits.js").State} what the server gave */
+  /** @returns {import("./cuts.js").Cut} what the server gave */
   get suggested() {
-    return this.#texts.shown(this.#first);
+    const { found, unclustered } = this.#foundAt(this.chosenLevelIndex);
+    return { groups: found.map(({ group }) => group), unclustered };
   }
 
-  /** @returns {(import("./group.js").Group & {theme: string|null, labelKey?: string})[]} this level's groups before any edit */
-  get uneditedGroups() {
-    return this.#texts.shown(cutState(this.#cutter, this.levelIndex)).groups
-      .map((group) => ({ ...group, theme: this.#themeAfter([], group.ids), labelKey: this.#labelKeyOf(group.ids) }));
+  /**
+   * A level's groups before any edit. `id` is what decisions call one.
+   * @returns {(import("./group.js").Group & {id: string, theme: string|null, labelKey?: string})[]}
+   */
+  uneditedGroups(level = this.#level) {
+    return this.#foundAt(level).found.map(({ id, group, theme }) =>
+      ({ ...this.#texts.described(group), id, theme, labelKey: this.#labelKeyOf(group.ids) }));
   }
 
   /** A group that a finer or coarser level has changed has no label. */
   #labelKeyOf(ids) {
-    const { document: { clusters }, home, rows } = this.#answer;
-    const cluster = clusters[home[rows.get(ids[0])]];
+    const cluster = this.#clusterFound(ids[0]);
     return cluster.image_ids.length === ids.length ? cluster.label_key : undefined;
   }
 
@@ -241,7 +317,7 @@ export class Collection extends EventTarget {
 
   /** @returns {string|null} the key of the group that an image is in */
   clusterOf(id) {
-    return placeOf(this.#state, id);
+    return this.#state.places.get(id) ?? null;
   }
 
   /**
@@ -267,33 +343,34 @@ export class Collection extends EventTarget {
     };
   }
 
+  // ---- Edits ----
+
   get canUndo() {
-    return this.#history.canUndo;
+    return this.log.last !== undefined;
   }
 
   get canRedo() {
-    return this.#history.canRedo;
+    return this.log.next !== undefined;
   }
 
-  /** The step that `undo` takes back, `{kind, count, title, key}`; null if there is none. */
+  /** The step that `undo` takes back, or null. `key` says where the images of a move are now. */
   get lastAction() {
-    return this.#history.last;
+    const { action, scope, images = [] } = this.log.last ?? {};
+    const isShown = scope === this.scope && this.#answer.rows.has(images[0]);
+    return action ? { ...action, key: isShown ? this.clusterOf(images[0]) ?? "unclustered" : null } : null;
   }
 
   /** The step that `redo` takes again, or null. */
   get nextAction() {
-    return this.#history.next;
+    return this.log.next?.action ?? null;
   }
 
-  /**
-   * Cut the hierarchy into levels[index] groups. Moves, merges and names stay.
-   * @param {number} index
-   * @param {{continued?: boolean}} [options] continued: goes on with the level step just made, as
-   *   while a slider is dragged; one `undo` takes back all of it
-   */
-  setLevel(index, { continued = false } = {}) {
-    const amend = continued && this.lastAction?.kind === "level";
-    this.#take(["setLevel", index, { continued }], relevelled(this.#state, this.#cutter, index), amend);
+  /** Show the cut into levels[index] groups. That is a view, and no step of Undo. */
+  setLevel(index) {
+    if (index !== this.#level && index in this.levels) {
+      this.#level = index;
+      this.dispatchEvent(new CollectionEvent("level"));
+    }
   }
 
   /** @returns {Promise<string[]>} names to offer for a group */
@@ -304,7 +381,12 @@ export class Collection extends EventTarget {
 
   /** Name a group; "" brings its description back. */
   rename(key, name) {
-    this.#take(["rename", key, name], withName(this.#state, key, name));
+    const group = this.cluster(key);
+    const text = cleanName(name) === capitalised(group?.description ?? "") ? "" : cleanName(name);
+    if (group && text !== (group.renamed ? group.title : "")) {
+      this.#decide([{ kind: "name", ...this.#about(group), text }],
+        { kind: "rename", count: group.ids.length, title: text || capitalised(group.description) });
+    }
   }
 
   /**
@@ -315,10 +397,18 @@ export class Collection extends EventTarget {
    * @returns {string|null} where they are now, a key or "unclustered"; null if nothing moved
    */
   move(ids, target, name = "") {
-    const known = new Set([...ids].filter((id) => this.#answer.rows.has(id)));
-    const step = moved(this.#state, known, target, { key: `u${this.#made}`, name: cleanName(name) });
-    this.#made += step && target === "new" ? 1 : 0;
-    return this.#take(["move", [...known], target, name], step)?.key ?? null;
+    const [isNew, isAway, group] = [target === "new", target === "unclustered", this.cluster(target)];
+    const images = [...new Set(ids)].filter((id) => this.#answer.rows.has(id) && this.clusterOf(id) !== (isAway ? null : target));
+    const home = this.cluster(this.clusterOf(images[0]));
+    const isWholeGroup = home?.ids.length === images.length && images.every((id) => this.clusterOf(id) === home.key);
+    if (images.length === 0 || (isNew ? isWholeGroup : !isAway && !group)) {
+      return null;
+    }
+    const text = isNew ? cleanName(name) : "";
+    const place = group ? this.#about(group) : { group: isNew ? this.log.newGroup() : null, groupSize: 0, witnesses: [] };
+    this.#decide([{ kind: "gather", ...place, images, text }],
+      { kind: "move", count: images.length, title: group?.title ?? text, ...(!text && { target }) });
+    return this.clusterOf(images[0]) ?? target;
   }
 
   makeGroup(ids, name) {
@@ -328,37 +418,71 @@ export class Collection extends EventTarget {
   }
 
   /**
-   * Make one group of several.
+   * Merge groups into one that the user named, or else the largest. All names that the user gave stay.
    * @param {Iterable<string>} keys
-   * @returns {string|null} the key of the group: that of the largest; null if nothing was done
+   * @param {string} [into] the key of the group that takes the others
+   * @param {string} [name] of the whole
+   * @returns {string|null} its key; null if nothing was done
    */
-  merge(keys) {
-    const parts = new Set(keys);
-    return this.#take(["merge", [...parts]], merged(this.#state, this.#cutter, parts))?.key ?? null;
+  merge(keys, into, name) {
+    const wanted = new Set(keys);
+    const parts = this.clusters.filter(({ key }) => wanted.has(key))
+      .sort((a, b) => (b.key === into) - (a.key === into) || b.renamed - a.renamed);
+    if (parts.length < 2) {
+      return null;
+    }
+    const [first, ...others] = parts;
+    const images = parts.flatMap(({ ids }) => ids); // The target's own are listed too, so that no finer level splits it.
+    const text = cleanName(name ?? [...new Set(parts.filter(({ renamed }) => renamed).map(({ title }) => title))].join(" + "));
+    const needsName = text !== (first.renamed ? first.title : "");
+    this.#decide([{ kind: "gather", ...this.#about(first), images, groups: others.map((group) => this.#about(group).group) },
+      ...(needsName ? [{ kind: "name", ...this.#about({ key: first.key, ids: images }), text }] : [])],
+    { kind: "merge", count: parts.length, title: text || first.title });
+    return first.key;
   }
 
   /** Give a theme another name; that of another theme merges the two. */
   renameTheme(theme, text) {
-    this.#take(["renameTheme", theme, text],
-      withThemeEdit(this.#state, { theme, text }, renameAction(this.themes, text)));
+    this.#decide([{ kind: "theme", group: null, groupSize: 0, witnesses: [], theme, text }], renameAction(this.themes, text));
   }
 
   /** Move groups to the theme of this name, which may be a new one. */
   moveToTheme(keys, text) {
-    const ids = new Set(keys.flatMap((key) => this.cluster(key)?.ids ?? []));
-    this.#take(["moveToTheme", keys, text],
-      withThemeEdit(this.#state, { ids, text }, { kind: "moveToTheme", count: keys.length, title: text }));
+    const edits = keys.flatMap((key) => this.cluster(key) ?? []).map((group) => ({ kind: "theme", ...this.#about(group), text }));
+    this.#decide(edits, { kind: "moveToTheme", count: keys.length, title: text });
+  }
+
+  /** How a decision refers to a group. */
+  #about({ key, ids }) {
+    return { group: this.#state.slots.get(key).id, groupSize: ids.length, witnesses: witnessesOf(ids) };
+  }
+
+  #decide(edits, action) {
+    this.log.add(this.scope, edits, action);
+    this.dispatchEvent(new CollectionEvent(action.kind));
   }
 
   /** @returns {boolean} whether there was a step to take back */
   undo() {
-    return this.#travel("undo");
+    return this.log.undo() && this.dispatchEvent(new CollectionEvent("undo"));
   }
 
   /** @returns {boolean} whether there was a step to take again */
   redo() {
-    return this.#travel("redo");
+    return this.log.redo() && this.dispatchEvent(new CollectionEvent("redo"));
   }
+
+  /**
+   * Take over the decisions of another window.
+   * @param {import("./decision-log.js").Saved} saved
+   * @param {string} kind of its last change
+   */
+  takeLog(saved, kind) {
+    this.log.saved = saved;
+    this.dispatchEvent(new CollectionEvent(kind));
+  }
+
+  // ---- Descriptions ----
 
   /** @returns {import("./group.js").Group[]} the groups that need a new description */
   get outdated() {
@@ -385,13 +509,14 @@ export class Collection extends EventTarget {
     return this.answer.images[this.#answer.rows.get(id)];
   }
 
-  /** @returns {import("./texts.js").Saved} the descriptions, to be saved beside the journal */
+  /** @returns {import("./texts.js").Saved} the descriptions, to be saved beside the decisions */
   get texts() {
     return this.#texts.saved;
   }
 
   set texts(saved) {
     this.#texts.saved = saved;
+    this.#replayed = null;
   }
 
   /** @param {[string[], import("./texts.js").Cluster][]} texts images, and what the server says of them */
@@ -410,43 +535,15 @@ export class Collection extends EventTarget {
   }
 
   #retitle(act) {
-    const before = this.#state;
     act();
-    this.dispatchEvent(new CollectionEvent("names", touched(before, this.#state)));
-  }
-
-  /** Make the edits of a journal of the same answer that were not made here yet. */
-  replay(journal) {
-    for (const [method, ...values] of journal.slice(this.journal.length)) {
-      this[method](...values);
-    }
+    this.#replayed = null;
+    this.dispatchEvent(new CollectionEvent("names"));
   }
 
   /** @returns {object} the result with the edits in it, in the form of the server's */
   toDocument() {
-    const isAsAnswered = !this.edited && this.texts.round === 0;
-    return isAsAnswered ? this.answer : editedDocument(this.answer, this.#state, (ids) => this.themeOf({ ids }));
-  }
-
-  /** @param {?import("./edits.js").Step} step null: nothing to do */
-  #take(entry, step, amend = false) {
-    if (!step) {
-      return null;
-    }
-    const before = this.#state;
-    this.journal.push(entry);
-    this.#history[amend ? "amend" : "push"](step.state, step.action);
-    this.dispatchEvent(new CollectionEvent(step.action.kind, touched(before, this.#state)));
-    return step.action;
-  }
-
-  #travel(direction) {
-    const before = this.#state;
-    const moved = this.#history[direction]() !== null;
-    if (moved) {
-      this.journal.push([direction]);
-      this.dispatchEvent(new CollectionEvent(direction, touched(before, this.#state)));
-    }
-    return moved;
+    const answer = this.#skipped.length > 0 ? { ...this.answer, errors: this.errors } : this.answer;
+    const themeOf = ([id]) => (this.clusterOf(id) === null ? this.#themeOfUngrouped(id) : this.themeOf({ key: this.clusterOf(id) }));
+    return !this.edited && this.texts.round === 0 ? answer : editedDocument(answer, this.#state, themeOf);
   }
 }

@@ -22,6 +22,12 @@ export const isOwn = ({ into, classes_from: source }) => Boolean(into || source)
 export const criterionOf = ({ strategy, by, into, classes_from: source, draft }) =>
   JSON.stringify([strategy === "events", itemsOf(by || "subject"), itemsOf(into), source, draft]);
 
+/** The inverse of `criterionOf`, for the criteria that a one-off result can have. @param {string} criterion @returns {Settings} */
+export function criterionSettings(criterion) {
+  const [isByEvent, by, into] = JSON.parse(criterion);
+  return isByEvent ? { strategy: "events" } : pick({ by: by.join(), into: into.map((/** @type {string} */ name) => `${name}\n`).join("") }, ["by", "into"]);
+}
+
 /**
  * The settings for grouping the same photos by something else.
  * @type {(settings: Settings, wanted: Settings) => Settings}

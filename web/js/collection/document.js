@@ -45,7 +45,7 @@ function looseCluster(answer, clusterOfImage, ids) {
 
 /**
  * @param {object} answer the server's document
- * @param {import("./edits.js").State} state
+ * @param {import("./collection.js").State} state
  * @param {(ids: string[]) => string|null} themeOf
  * @returns {object} a result document; its measures of images stay as the server took them
  */

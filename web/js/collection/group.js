@@ -76,43 +76,19 @@ function completed(some, ids) {
   return [...shown];
 }
 
-/** @returns {Group} the group under the user's name; "" brings the description back */
-export function renamed(group, name) {
-  const clean = cleanName(name);
-  return changed(group, { name: clean === capitalised(group.description) ? "" : clean });
-}
-
 /** What the server said of the group was about other images. */
 const OUTDATED = { edited: true, node: -1, persistence: null, score: null, evidence: [] };
 
-/** @returns {Group|null} the group without the images of `leaving`; null if none is left */
-export function without(group, leaving) {
-  const ids = group.ids.filter((id) => !leaving.has(id));
-  if (ids.length === 0) {
-    return null;
-  }
-  const representatives = group.representatives.filter((id) => !leaving.has(id));
-  return changed(group, { ...OUTDATED, ids, representatives });
-}
-
-/** @returns {Group} the group with the images `ids` behind its own */
-export function withMore(group, ids) {
-  return changed(group, { ...OUTDATED, ids: [...group.ids, ...ids] });
-}
-
 /**
- * Several groups as one. It keeps the key of the first, its description until there is a new one, and
- * every name that the user gave.
- * @param {Group[]} groups the largest first
+ * The group with other images; those that it had already come first.
+ * @param {Group} group
+ * @param {Set<string>} members
+ * @param {string[]} [representatives] to choose from
  * @returns {Group}
  */
-export function united(groups) {
-  return changed(groups[0], {
-    ...OUTDATED,
-    ids: groups.flatMap(({ ids }) => ids),
-    representatives: groups.map(({ cover }) => cover).filter((id) => !groups[0].flagged.has(id)),
-    basis: [],
-    name: cleanName([...new Set(groups.filter((group) => group.renamed)
-      .map(({ title }) => title))].join(" + ")),
-  });
+export function withMembers(group, members, representatives = group.representatives) {
+  const own = group.ids.filter((id) => members.has(id));
+  return own.length === members.size && own.length === group.ids.length ? group
+    : changed(group, { ...OUTDATED, ids: [...new Set([...own, ...members])],
+      representatives: [...new Set(representatives)].filter((id) => members.has(id)) });
 }

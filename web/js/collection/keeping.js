@@ -1,171 +1,98 @@
-// Saves a one-off result as a collection: the server stores the groups as they were found, and the
-// user's edits become decisions.
+// Saves a one-off result as a collection: its photos, the groups as they were found, and its list of decisions.
 
 import * as api from "../api/collections.js";
-import { ApiError } from "../api/client.js";
+import { ApiError, jobError } from "../api/client.js";
 import { sidecarOf } from "../images/companions.js";
 import { reasonOf } from "../reason.js";
-import { sliderSettings } from "./slider-stops.js";
+import { criterionSettings, withCriterion } from "./criterion.js";
+import { categoryId } from "./decided-groups.js";
+import { settingsAtStop, sliderSettings, stopName } from "./slider-stops.js";
 
 /** Groups found during the upload are replaced, so skip SigLIP and captioners. */
 const INTERIM_SETTINGS = { effort: "quick", describer: "concepts" };
 const ATTEMPTS = 3;
+const UNFINISHED = "unfinished-collection"; // in sessionStorage
 
 /**
- * @typedef {{ids: string[], renamed: boolean, edited?: boolean, title: string, description?: string}} Shown
- *   a group on the page
- * @typedef {{id: number, name?: string|null, theme?: string|null, members: number[]}} Kept a group on the server
- * @typedef {{clusters: Shown[], unclustered: string[], themeEdits: import("./themes.js").ThemeEdit[],
- *   themeOf: (group: Shown) => string|null, byCategory?: boolean}} Result
- * @typedef {{group: number|null, images: number[], name: string|null}} Step moves `images` into
- *   `group` (null: a new one) and names it
+ * @typedef {import("./last-result.js").Run} Run
+ * @typedef {import("./decision-log.js").Decision} Decision
+ * @typedef {{id: string, path: string, file: File, companions?: {file: File, path: string}[]}} Photo
+ * @typedef {{path: string, reason?: string, copyOf?: string}} LeftOut `reason` is in the server's words
+ * @typedef {{onProgress: (state: {stage: string, done: number, total: number}) => void, signal: AbortSignal}} Watch
+ *   progress is "sending" in bytes, then the server's stages in images
+ * @typedef {{grouping: number, stop?: string, groups: Map<string, number>}} Stored a grouping, where its slider
+ *   was moved to, and the server's number for each id of a group
  */
 
+/** The server's numbers, without repeats; images that it lacks are skipped. @type {(ids: string[], numbers: Map<string, number>) => number[]} */
+const numbersOf = (ids, numbers) => [...new Set(ids.flatMap((id) => numbers.get(id) ?? []))];
+
 /**
- * Match shown and stored groups one to one, largest overlap first.
- * @type {(shown: number[][], kept: Kept[]) => Map<number, Kept>} by index of `shown`
+ * A decision as the API takes it; null if the server has none of its images.
+ * @param {Decision} decision
+ * @param {Stored} stored
+ * @param {Map<string, number>} numbers of the images on the server
+ * @param {(id: string) => number} numberInLog
+ * @returns {api.Decision|null}
  */
-function pairs(shown, kept) {
-  const home = new Map(kept.flatMap((group) => group.members.map((image) => [image, group])));
-  const common = shown.flatMap((images, index) => {
-    /** @type {Map<Kept, number>} */
-    const counts = new Map();
-    for (const group of images.map((image) => home.get(image))) {
-      if (group) {
-        counts.set(group, (counts.get(group) ?? 0) + 1);
-      }
-    }
-    return [...counts].map(([group, count]) => ({ index, group, count }));
-  });
-  const found = new Map();
-  const taken = new Set();
-  for (const { index, group } of common.sort((a, b) => b.count - a.count)) {
-    if (!found.has(index) && !taken.has(group)) {
-      found.set(index, group);
-      taken.add(group);
-    }
+export function requestOf(decision, { grouping, groups }, numbers, numberInLog) {
+  const { kind, group, groupSize, text, theme } = decision;
+  const [images, witnesses] = [decision.images ?? [], decision.witnesses].map((ids) => numbersOf(ids, numbers));
+  const isAboutGroup = group !== null && groupSize > 0;
+  if (kind === "gather" ? images.length === 0 : isAboutGroup && witnesses.length === 0 && !groups.has(group)) {
+    return null;
   }
-  return found;
+  const lastImage = [...numbers].reduce((last, [id, number]) => (numberInLog(id) <= decision.lastImage ? Math.max(last, number) : last), 1);
+  return { kind, grouping, last_image: lastImage, theme, text: text || undefined,
+    ...(isAboutGroup ? { group: groups.get(group), witnesses, group_size: groupSize }
+      : kind === "gather" && { into: group === null ? "none" : "new" }),
+    ...(kind === "gather" && { images, groups: decision.groups?.flatMap((id) => groups.get(id) ?? []) }) };
 }
 
-/**
- * The steps that give the stored groups the members and names shown.
- * @param {{clusters: Shown[], unclustered: string[], byCategory?: boolean}} shown
- * @param {Map<string, number>} numbers image numbers on the server; other images are skipped
- * @param {Kept[]} kept
- * @returns {{steps: Step[], alone: number[]}} `alone`: images to ungroup
- */
-export function planDecisions({ clusters, unclustered, byCategory }, numbers, kept) {
-  /** @type {(ids: string[]) => number[]} */
-  const numbersOf = (ids) => ids.flatMap((id) => numbers.get(id) ?? []);
-  const shown = clusters.map(({ ids }) => numbersOf(ids));
-  const partners = pairs(shown, kept);
-  const steps = clusters.map(({ renamed, edited, title, description }, index) => {
-    const partner = byCategory ? kept.find(({ name }) => name === description || name === title) : partners.get(index);
-    const there = new Set(partner?.members);
-    // The server would rename an edited group, but never a category.
-    const needsName = title && (byCategory ? title.toLowerCase() !== partner?.name?.toLowerCase() : edited);
-    return { group: partner?.id ?? null, images: shown[index].filter((image) => !there.has(image)),
-      name: renamed || needsName ? title : null };
-  }).filter(({ group, images, name }) => images.length > 0 || (group !== null && name !== null));
-  const grouped = new Set(kept.flatMap(({ members }) => members));
-  return { steps, alone: numbersOf(unclustered).filter((image) => grouped.has(image)) };
-}
-
-/**
- * The decisions that replay the user's theme edits. Renames come first, as they also apply to groups found
- * later; groups still in the wrong theme are then moved.
- * @param {Result} shown
- * @param {Map<string, number>} numbers image numbers on the server
- * @param {Kept[]} kept the groups after `planDecisions`
- * @returns {api.Decision[]} none if the server found no themes
- */
-export function planThemes(shown, numbers, kept) {
-  const decisions = [];
-  let groups = kept.filter(({ theme }) => theme);
-  for (const { theme, text } of shown.themeEdits) {
-    if (groups.some((group) => group.theme === theme)) {
-      decisions.push({ kind: "theme", theme, text });
-      groups = groups.map((group) => (group.theme === theme ? { ...group, theme: text } : group));
-    }
-  }
-  const images = shown.clusters.map(({ ids }) => ids.flatMap((id) => numbers.get(id) ?? []));
-  for (const [index, { id, theme }] of pairs(images, groups)) {
-    const text = shown.themeOf(shown.clusters[index]) ?? "";
-    if (text !== theme && text) {
-      decisions.push({ kind: "theme", group: id, text });
-    }
-  }
-  return decisions;
-}
-
-/**
- * The options that lead to the groups shown.
- * @param {Parameters<typeof sliderSettings>[0]} shown
- * @param {Record<string, string>} options the form's values
- * @returns {Record<string, string>}
- */
-export function settingsOf(shown, options) {
-  const all = { ...options, ...sliderSettings(shown) };
-  return Object.fromEntries(Object.entries(all).filter(([, value]) => value !== ""));
-}
-
-/** @type {(id: string, shown: Result, numbers: Map<string, number>) => Promise<void>} */
-async function decideAll(id, shown, numbers) {
-  const { groups, revision: first } = await api.allGroups(id);
-  const { steps, alone } = planDecisions(shown, numbers, groups);
-  let revision = first;
-  const decide = async (/** @type {api.Decision} */ decision) => {
-    // Nobody else edits the new collection, so only the sorting of categories can outdate the plan.
-    const made = await api.decide(id, shown.byCategory ? revision : api.ANY_REVISION, decision);
-    ({ revision } = made);
-    return made.group;
-  };
-  for (const { group, images, name } of steps) {
-    const place = group === null ? { into: /** @type {const} */ ("new") } : { group };
-    const now = images.length ? await decide({ kind: "gather", images, ...place }) : group;
-    if (name !== null && now !== null) {
-      await decide({ kind: "name", group: now, text: name });
-    }
-  }
-  if (alone.length) {
-    await decide({ kind: "gather", images: alone, into: "none" });
-  }
-  if (shown.themeEdits.length || steps.length) {
-    for (const decision of planThemes(shown, numbers, (await api.allGroups(id)).groups)) {
-      await decide(decision);
-    }
+/** @param {api.Job|null} first @param {Watch} watch */
+async function finishJob(first, { onProgress, signal }) {
+  const job = first && await api.waitForJob(first, { signal,
+    onProgress: ({ stage, done, total }) => onProgress({ stage: stage ?? "embedding", done, total }) });
+  if (job?.state !== "done") {
+    throw job ? jobError(job) : new ApiError("server");
   }
 }
 
 /**
- * Replace the collection's groups with those that the result had before the user's edits.
- * @param {string} id
- * @param {import("./collection.js").Collection} shown
- * @param {Map<string, number>} numbers image numbers on the server
- * @param {Record<string, string>} settings
+ * @param {string} id @param {Photo[]} photos @param {Watch} watch
+ * @returns {Promise<{numbers: Map<string, number>, leftOut: LeftOut[]}>} the server's number for each photo that it can show
  */
-async function storeGroups(id, shown, numbers, settings) {
-  const groups = shown.uneditedGroups.map(({ ids, cover, description, theme, score, broad, labelKey }) => ({
-    name: description, theme: theme ?? undefined, score: score ?? undefined, broad, label_key: labelKey,
-    images: [...new Set([cover, ...ids])].flatMap((image) => numbers.get(image) ?? []),
-  })).filter(({ images }) => images.length > 0);
-  const reason = shown.levelIndex === shown.chosenLevelIndex ? shown.reason : !shown.rearranged && reasonOf(shown).text;
-  const { groupings: [grouping] } = await api.collection(id);
-  await api.changeGrouping(id, api.ANY_REVISION, grouping.id, { settings, groups, reason: reason || undefined });
-  await api.chooseGrouping(id, grouping.id); // Dated photos must not open on their events now.
+async function storePhotos(id, photos, watch) {
+  const sent = await api.uploadImages(id, photos.map((photo) => ({ file: photo.file, name: photo.id, sidecar: sidecarOf(photo) })),
+    (done, total) => watch.onProgress({ stage: "sending", done, total }), watch);
+  await finishJob(sent.job, watch);
+  const refused = new Map(sent.errors.map(({ name, reason }) => [name, reason]));
+  const problems = new Map((await api.allImages(id, { problem: true }, watch)).map((image) => [image.id, image.problem]));
+  const [numbers, firsts, leftOut] = [new Map(), new Map(), /** @type {LeftOut[]} */ ([])];
+  let next = 0;
+  for (const { id: name, path } of photos) {
+    const number = refused.has(name) ? 0 : sent.images[next++];
+    const reason = refused.get(name) ?? problems.get(number);
+    if (reason || firsts.has(number)) { // Identical files are stored once.
+      leftOut.push(reason ? { path, reason } : { path, copyOf: firsts.get(number) });
+    } else {
+      firsts.set(number, path);
+      numbers.set(name, number);
+    }
+  }
+  return { numbers, leftOut };
 }
 
 /**
- * A job may change the collection between two requests: categories, for one, are sorted again after each move.
- * @type {(attempts: number, act: () => Promise<void>) => Promise<void>}
+ * A job may change the collection between two requests.
+ * @template T @param {() => Promise<T>} act @returns {Promise<T>}
  */
-async function withRetries(attempts, act) {
-  for (let retries = attempts - 1; ; retries--) {
+async function withRetries(act) {
+  for (let retries = ATTEMPTS - 1; ; retries--) {
     try {
       return await act();
     } catch (error) {
-      if (retries === 0 || !(error instanceof ApiError) || !["changed", "missing"].includes(error.code)) {
+      if (retries === 0 || !(error instanceof ApiError) || error.code !== "changed") {
         throw error;
       }
     }
@@ -173,38 +100,172 @@ async function withRetries(attempts, act) {
 }
 
 /**
- * Upload a result's images, and store its groups and names as a collection. A failure or
- * cancellation leaves nothing behind.
- * @param {import("./collection.js").Collection} shown
- * @param {{id: string, file: File, companions?: {file: File, path: string}[]}[]} images uploaded with
- *   their XMP files
- * @param {object} how
- * @param {string} how.name
- * @param {Record<string, string>} how.settings grouping options
- * @param {(state: {stage: string, done: number, total: number}) => void} how.onProgress "sending" in
- *   bytes, then the server's stages in images
- * @param {AbortSignal} how.signal
- * @returns {Promise<string>} the collection's id
+ * Replace a grouping's groups with those that a level had before the user's edits.
+ * @param {string} id @param {number} grouping @param {Map<string, number>} numbers
+ * @param {{found: ReturnType<Run["collection"]["uneditedGroups"]>, settings: Record<string, string>, reason: string}} level
+ * @returns {Promise<Map<string, number>>} the server's number for each id of a group
  */
-export async function keep(shown, images, { name, settings, onProgress, signal }) {
-  const { id } = await api.createCollection({ name, settings: INTERIM_SETTINGS });
-  try {
-    const sent = await api.uploadImages(id,
-      images.map((image) => ({ file: image.file, name: image.id, sidecar: sidecarOf(image) })),
-      (done, total) => onProgress({ stage: "sending", done, total }), { signal });
-    const refused = new Set(sent.errors.map((error) => error.name));
-    const numbers = new Map(images.filter((image) => !refused.has(image.id))
-      .map((image, i) => [image.id, sent.images[i]]));
-    const job = sent.job && await api.waitForJob(sent.job, { signal,
-      onProgress: ({ stage, done, total }) => onProgress({ stage: stage ?? "embedding", done, total }) });
-    if (job?.state !== "done") {
-      throw new ApiError("server", job?.message ?? "");
+async function storeGroups(id, grouping, numbers, { found: all, settings, reason }) {
+  const found = all.map((group) => ({ ...group, images: numbersOf([group.cover, ...group.ids], numbers) }))
+    .filter(({ images }) => images.length > 0);
+  const groups = found.map(({ description, theme, score, broad, labelKey, images }) =>
+    ({ name: description, theme: theme ?? undefined, score: score ?? undefined, broad, label_key: labelKey, images }));
+  await withRetries(() => api.changeGrouping(id, api.ANY_REVISION, grouping, { settings, groups, reason: reason || undefined }));
+  const homes = new Map((await api.allGroups(id, { grouping })).groups.flatMap((group) => group.members.map((image) => [image, group.id])));
+  return new Map(found.flatMap((group) => {
+    const home = homes.get(group.images[0]);
+    return home === undefined ? [] : [[group.id, home]];
+  }));
+}
+
+/** @param {string} id @param {Parameters<typeof api.createGrouping>[1]} wanted @param {Watch} watch */
+async function addGrouping(id, wanted, watch) {
+  const made = await api.createGrouping(id, wanted);
+  await finishJob(made.job, watch);
+  return made.id;
+}
+
+/**
+ * Store a run's suggested groups in `grouping`, and those at its slider's stop, if that was moved, in another.
+ * @param {string} id @param {number} grouping @param {Run} run @param {Map<string, number>} numbers @param {Watch} watch
+ * @returns {Promise<Stored>}
+ */
+async function storeRun(id, grouping, { collection, options }, numbers, watch) {
+  const { granularity: stop, ...slider } = sliderSettings(collection);
+  const settings = Object.fromEntries(Object.entries({ ...options, ...slider }).filter(([, value]) => value !== ""));
+  const groups = await storeGroups(id, grouping, numbers,
+    { found: collection.uneditedGroups(collection.chosenLevelIndex), settings, reason: collection.reason });
+  if (stop === undefined) {
+    return { grouping, groups };
+  }
+  const ofStop = await addGrouping(id, { name: stopName(grouping, Number(stop)), settings: INTERIM_SETTINGS }, watch);
+  const others = await storeGroups(id, ofStop, numbers, { found: collection.uneditedGroups(),
+    settings: settingsAtStop({ id: grouping, settings }, Number(stop)), reason: collection.rearranged ? "" : reasonOf(collection).text });
+  return { grouping, stop, groups: new Map([...others, ...groups]) };
+}
+
+/**
+ * Store the grouping that is shown, and each other one that the user has corrected.
+ * @param {string} id @param {Run[]} runs @param {Map<string, number>} numbers @param {Watch} watch
+ * @returns {Promise<Map<string, Stored>>} by scope; the one that is shown comes first
+ */
+async function storeGroupings(id, runs, numbers, watch) {
+  const shown = runs[runs.length - 1];
+  const { groupings: [first] } = await api.collection(id);
+  const stored = new Map([[shown.collection.scope, await storeRun(id, first.id, shown, numbers, watch)]]);
+  await api.chooseGrouping(id, first.id); // Dated photos must not open on their events now.
+  for (const { scope } of shown.collection.log.decisions) {
+    const run = runs.find(({ collection }) => collection.scope === scope);
+    if (run && !stored.has(scope)) {
+      stored.set(scope, await storeRun(id, await addGrouping(id, { settings: INTERIM_SETTINGS }, watch), run, numbers, watch));
+    } else if (!stored.has(scope)) { // Photos have joined since it was last shown, so the server groups them.
+      const grouping = await addGrouping(id, { settings: withCriterion(shown.options, criterionSettings(scope)) }, watch);
+      const { groups } = await api.allGroups(id, { grouping, members: 0 });
+      stored.set(scope, { grouping, groups: new Map(groups.map((group) => [categoryId(group.name ?? ""), group.id])) });
     }
-    await withRetries(ATTEMPTS, () => storeGroups(id, shown, numbers, settings));
-    await withRetries(ATTEMPTS + shown.clusters.length, () => decideAll(id, shown, numbers));
-    return id;
+  }
+  return stored;
+}
+
+/**
+ * Store the decisions in their order and steps. Those that can be redone are made and then undone.
+ * @param {string} id @param {import("./decision-log.js").DecisionLog} log @param {Map<string, Stored>} groupings
+ * @param {Map<string, number>} numbers @param {Watch} watch
+ */
+async function storeDecisions(id, log, groupings, numbers, { signal }) {
+  let [continues, nUndone] = [false, 0];
+  for (const decision of log.decisions) {
+    signal.throwIfAborted();
+    const stored = /** @type {Stored} */ (groupings.get(decision.scope));
+    const request = requestOf(decision, stored, numbers, (image) => log.numberOf(image));
+    continues &&= !decision.action;
+    if (request) {
+      const { group } = await withRetries(() => api.decide(id, api.ANY_REVISION, { ...request, continues }));
+      if (decision.group !== null && group !== null) {
+        stored.groups.set(decision.group, group);
+      }
+      nUndone += Number(decision.undone && !continues);
+      continues = true;
+    }
+  }
+  for (; nUndone > 0; nUndone--) {
+    await withRetries(() => api.undo(id, api.ANY_REVISION));
+  }
+}
+
+/**
+ * A collection that an attempt has asked for and not completed. It outlasts a reload.
+ * @typedef {{key: string, name: string, id?: string, images: number, decisions: number}} Unfinished
+ *   with the request's idempotency key, and how much the attempt may have stored
+ */
+
+/** @type {Unfinished|null} */
+let unfinished = null;
+
+/** @param {Unfinished|null} attempt */
+function noteUnfinished(attempt) {
+  unfinished = attempt;
+  try {
+    sessionStorage.setItem(UNFINISHED, JSON.stringify(attempt));
+  } catch {
+    // Storage may be blocked.
+  }
+}
+
+/** @returns {Unfinished|null} */
+function findUnfinished() {
+  try {
+    return unfinished ?? JSON.parse(sessionStorage.getItem(UNFINISHED) ?? "null");
+  } catch {
+    return null;
+  }
+}
+
+/** If the server has seen the key before, it answers with the collection that it made then. @param {Unfinished} attempt */
+const create = async ({ key, name }) => (await api.createCollection({ name, settings: INTERIM_SETTINGS }, key)).id;
+
+/** Delete what a failed attempt has left, unless somebody has added to it since. */
+async function discardUnfinished() {
+  const attempt = findUnfinished();
+  try {
+    if (attempt) {
+      const id = attempt.id ?? await create(attempt);
+      const [{ images }, decisions] = await Promise.all([api.collection(id), api.decisions(id)]);
+      await (images <= attempt.images && decisions.length <= attempt.decisions && api.deleteCollection(id));
+    }
   } catch (error) {
-    await api.deleteCollection(id).catch(() => {});
+    if (!(error instanceof ApiError) || !["missing", "refused"].includes(error.code)) {
+      throw error;
+    }
+  }
+  noteUnfinished(null);
+}
+
+/**
+ * Store a result as a collection. A failure or cancellation leaves nothing behind; if the server is out of reach
+ * then, the next attempt cleans up first.
+ * @param {Run[]} runs its groupings; the one that is shown comes last
+ * @param {Photo[]} photos uploaded with their XMP files
+ * @param {Watch & {name: string}} how
+ * @returns {Promise<{id: string, query: string, leftOut: LeftOut[]}>} the collection, the end of the address that shows
+ *   the same groups, and the photos that it lacks
+ */
+export async function keep(runs, photos, { name, ...watch }) {
+  const { log } = runs[0].collection;
+  await discardUnfinished();
+  const attempt = { key: crypto.getRandomValues(new Uint32Array(4)).join("-"), name, images: photos.length, decisions: log.decisions.length };
+  noteUnfinished(attempt);
+  try {
+    const id = await create(attempt);
+    noteUnfinished({ ...attempt, id });
+    const { numbers, leftOut } = await storePhotos(id, photos, watch);
+    const groupings = await storeGroupings(id, runs, numbers, watch);
+    await storeDecisions(id, log, groupings, numbers, watch);
+    noteUnfinished(null);
+    const [{ grouping, stop }] = groupings.values();
+    return { id, query: stop === undefined ? "" : `?grouping=${grouping}&stop=${stop}`, leftOut };
+  } catch (error) {
+    await discardUnfinished().catch(() => {});
     throw error;
   }
 }

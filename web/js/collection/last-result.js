@@ -1,17 +1,26 @@
 // The last one-off result, kept in this browser (IndexedDB) so that a reload or a crash loses nothing:
-// the server's answer, the journal of edits and, where there is room, the photos.
+// the server's answers, the user's decisions and, where there is room, the photos.
 
-const FORMAT = 1; // the database's version
+// The records have a format of their own, because a new version of the database would wait for every older tab to close.
+const DATABASE_VERSION = 1;
+const FORMAT = 2; // stored-result.js reads it, and the first one, which has no number.
 const MAX_PHOTO_BYTES = 2e9; // The browser stores copies.
 const BATCH = 200; // photos per transaction
 
 /**
  * @typedef {import("./collection.js").Collection} Collection
+ * @typedef {import("../images/image-store.js").ImageStore} ImageStore
  * @typedef {{id: string, file: File, path: string, companions: {file: File, path: string}[]}} Photo
- * @typedef {{id: number, answer: object, options: Record<string, string>, seconds: number, isPreview?: boolean,
- *   files: {id: string, path: string, size: number}[]}} Run
- * @typedef {Run & {journal: unknown[][], texts?: import("./texts.js").Saved, photos: Photo[]|null}} Found
- *   has all photos or none
+ * @typedef {{options: Record<string, string>, seconds: number, isPreview: boolean}} How
+ * @typedef {How & {collection: Collection}} Run one grouping of the photos
+ * @typedef {How & {answer: object}} StoredRun
+ * @typedef {{id: number, files: {id: string, path: string, size: number}[], skipped?: {path: string, why: string}[]}
+ *   & ({format: 2, runs: StoredRun[]} | {format: undefined} & StoredRun)} Result
+ * @typedef {{level?: number, texts?: import("./texts.js").Saved}} View
+ * @typedef {{format: 2, log: import("./decision-log.js").Saved, views: Record<string, View>}
+ *   | {format: undefined, journal: unknown[][]} & View} Edits `views` are by scope
+ * @typedef {{result: Result, edits?: Edits, photos: Photo[]|null}} Found has all photos or none
+ * @typedef {{id: number, runs: Run[], images: ImageStore}} Held the last run is shown
  */
 
 /** @type {Promise<IDBDatabase>|undefined} */
@@ -19,7 +28,7 @@ let opened;
 
 function open() {
   opened ??= new Promise((resolve, reject) => {
-    const request = indexedDB.open("last-result", FORMAT);
+    const request = indexedDB.open("last-result", DATABASE_VERSION);
     request.onupgradeneeded = () => ["run", "journal", "photos"].forEach((name) =>
       request.result.createObjectStore(name));
     request.onsuccess = () => resolve(request.result);
@@ -44,20 +53,25 @@ async function transact(names, work) {
   });
 }
 
-/** Sends "change" when `holds` may have changed. Windows that show the same result share their edits. */
+/** The record of the decisions, and of each grouping's level and later descriptions. @param {Held} held */
+const editsOf = ({ id, runs }) => ({ format: FORMAT, id, log: runs[0].collection.log.saved,
+  views: Object.fromEntries(runs.map(({ collection: { scope, levelIndex, texts } }) => [scope, { level: levelIndex, texts }])) });
+
+/** Sends "change" when `holds` may have changed. Windows that show the same result share their decisions. */
 export class LastResult extends EventTarget {
-  /** @type {{id: number, collection: Collection}|null} */
+  /** @type {Held|null} */
   #held = null;
+  #following = new AbortController();
   #windows = new BroadcastChannel("last-result");
-  #isReplaying = false;
+  /** @type {unknown} the decisions that all windows have */
+  #shared;
 
   constructor() {
     super();
-    this.#windows.onmessage = ({ data: { id, journal } }) => {
-      if (this.#held && id === this.#held.id) {
-        this.#isReplaying = true;
-        this.#held.collection.replay(journal);
-        this.#isReplaying = false;
+    this.#windows.onmessage = ({ data: { result, log, kind } }) => {
+      if (this.#held && result === this.#held.id) {
+        this.#shared = log.decisions;
+        this.#held.runs.at(-1)?.collection.takeLog(log, kind);
       } else {
         this.#hold(null);
       }
@@ -66,54 +80,46 @@ export class LastResult extends EventTarget {
 
   /** Whether this result would survive a reload. @param {Collection} collection */
   holds(collection) {
-    return this.#held?.collection === collection;
+    return this.#held?.runs.some((run) => run.collection === collection) ?? false;
   }
 
   /** @returns {Promise<Found|null>} null if absent, or if storage is blocked */
   async find() {
     const requests = await transact(["run", "journal", "photos"],
       (...stores) => stores.map((store) => store.getAll())).catch(() => []);
-    const [[run] = [], journals, parts] = requests.map(({ result }) => result);
-    if (!run) {
+    const [[result] = [], edits, parts] = requests.map((request) => request.result);
+    if (!result) {
       return null;
     }
-    const own = (/** @type {Run} */ { id }) => id === run.id; // Another window may still have been writing.
+    const own = (/** @type {{id: number}} */ { id }) => id === result.id; // Another window may still have been writing.
     const photos = parts.filter(own).flatMap((part) => part.photos);
-    const { journal = [], texts } = journals.find(own) ?? {};
-    return { ...run, journal, texts, photos: photos.length === run.files.length ? photos : null };
+    return { result, edits: edits.find(own), photos: photos.length === result.files.length ? photos : null };
   }
 
   /**
-   * Replace the stored result.
-   * @param {Collection} collection
-   * @param {Photo[]} photos
-   * @param {{options: Record<string, string>, seconds: number, isPreview: boolean}} how
+   * Replace the stored result. Photos that are stored already are not written again.
+   * @param {Run[]} runs the one that is shown comes last
+   * @param {ImageStore} images
    */
-  async save(collection, photos, how) {
-    const run = { ...how, id: Math.random(), answer: collection.answer,
-      files: photos.map(({ id, path, file }) => ({ id, path, size: file.size })) };
-    this.forget();
-    this.follow(run.id, collection);
-    await transact(["run", "journal"], (runs, journals) => {
-      runs.put(run, run.id);
-      if (collection.journal.length > 0) {
-        journals.put({ id: run.id, journal: collection.journal, texts: collection.texts }, run.id);
-      }
+  async save(runs, images) {
+    const known = this.#held?.images === images ? this.#held.id : null;
+    const held = { id: known ?? Math.random(), runs, images };
+    const photos = /** @type {Photo[]} */ ([...images]);
+    const result = { format: FORMAT, id: held.id, skipped: images.skipped,
+      files: photos.map(({ id, path, file }) => ({ id, path, size: file.size })),
+      runs: runs.map(({ collection: { answer }, options, seconds, isPreview }) => ({ answer, options, seconds, isPreview })) };
+    if (known === null) {
+      this.forget();
+    }
+    this.follow(held);
+    await transact(["run", "journal"], (results, edits) => {
+      results.put(result, held.id);
+      edits.put(editsOf(held), held.id);
     }).catch(() => this.#hold(null));
-    await this.#savePhotos(run.id, photos)
-      .catch(() => transact(["photos"], (store) => store.clear())) // no room: the user must choose the photos again
-      .catch(() => {});
-  }
-
-  /** Save the final answer of a result that was saved as a preview. @param {Collection} collection */
-  async finish(collection) {
-    const id = this.holds(collection) ? this.#held?.id : undefined;
-    if (id !== undefined) {
-      await transact(["run"], (store) => {
-        const request = store.get(id);
-        request.onsuccess = () => request.result
-          && store.put({ ...request.result, answer: collection.answer, isPreview: false }, id);
-      }).catch(() => {}); // The preview stays stored.
+    if (known === null) {
+      await this.#savePhotos(held.id, photos)
+        .catch(() => transact(["photos"], (store) => store.clear())) // no room: the user must choose the photos again
+        .catch(() => {});
     }
   }
 
@@ -126,19 +132,25 @@ export class LastResult extends EventTarget {
     }
   }
 
-  /** Store further edits of a saved result. @param {number} id @param {Collection} collection */
-  follow(id, collection) {
-    this.#hold({ id, collection });
-    collection.addEventListener("change", () => {
-      if (this.#held?.id === id && this.holds(collection) && !this.#isReplaying) {
-        const record = { id, journal: collection.journal };
-        this.#windows.postMessage(record);
-        transact(["journal"], (store) => {
-          store.put({ ...record, texts: collection.texts }, id);
-          store.transaction.commit(); // the page may be closed in a moment
-        }).catch(() => this.#hold(null));
+  /** Store further changes of a saved result. @param {Held} held */
+  follow(held) {
+    this.#hold(held);
+    const { collection } = held.runs[held.runs.length - 1];
+    this.#shared = collection.log.decisions;
+    collection.addEventListener("change", (event) => {
+      const edits = editsOf(held);
+      const { kind } = /** @type {CustomEvent} */ (event).detail;
+      if (edits.log.decisions !== this.#shared) {
+        this.#shared = edits.log.decisions;
+        this.#windows.postMessage({ result: held.id, log: edits.log, kind });
+      } else if (kind !== "level" && kind !== "names") {
+        return; // The window that decided has stored it, and may be further on by now.
       }
-    });
+      transact(["journal"], (store) => {
+        store.put(edits, held.id);
+        store.transaction.commit(); // the page may be closed in a moment
+      }).catch(() => this.#hold(null));
+    }, { signal: this.#following.signal });
   }
 
   async forget() {
@@ -148,8 +160,10 @@ export class LastResult extends EventTarget {
       .catch(() => {}); // Storage may be blocked.
   }
 
-  /** @param {{id: number, collection: Collection}|null} held */
+  /** @param {Held|null} held */
   #hold(held) {
+    this.#following.abort();
+    this.#following = new AbortController();
     this.#held = held;
     this.dispatchEvent(new Event("change"));
   }
@@ -157,7 +171,7 @@ export class LastResult extends EventTarget {
 
 /**
  * Find a result's photos among files chosen again; null if any is missing.
- * @type {(run: Run, chosen: Photo[]) => Photo[]|null}
+ * @type {(result: Result, chosen: Photo[]) => Photo[]|null}
  */
 export function photosOf({ files }, chosen) {
   const byName = new Map(chosen.map((photo) => [`${photo.file.size} ${photo.path}`, photo]));

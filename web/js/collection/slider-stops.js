@@ -25,7 +25,10 @@ export function stopsOf(settings, count) {
 /** @param {Grouping} grouping */
 export const granularityOf = ({ settings }) => Number(settings.granularity ?? 0);
 
-/** @type {(base: Grouping, granularity: number) => Settings} */
+/** The name of the grouping that shows another at a stop. @type {(base: number, granularity: number) => string} */
+export const stopName = (base, granularity) => `stop ${granularity} of ${base}`;
+
+/** @type {(base: Pick<Grouping, "id"|"settings">, granularity: number) => Settings} */
 export const settingsAtStop = ({ id, settings }, granularity) => ({ ...settings, granularity: String(granularity), stop_of: String(id) });
 
 /**

@@ -1,11 +1,10 @@
-// Descriptions that arrive after their groups, keyed by member images. They overlay any state, so
+// Descriptions that arrive after their groups, keyed by member images. They overlay any group, so
 // they are not edits and undo restores the earlier ones.
 
 import { changed } from "./group.js";
 
 /**
  * @typedef {import("./group.js").Group} Group
- * @typedef {import("./edits.js").State} State
  * @typedef {{description?: string, description_note?: string, score?: number, broad?: boolean,
  *   evidence?: {concept: string, weight: number}[], suggestions?: string[]}} Cluster
  * @typedef {Pick<Group, "description"|"note"|"score"|"broad"|"evidence"|"suggestions"> & {round: number}} Text
@@ -19,6 +18,9 @@ function mixBits(number) {
   return (hash ^ (hash >>> 16)) >>> 0;
 }
 
+/** A hash of images that ignores their order. @param {number[]} numbers */
+export const fingerprint = (numbers) => `${numbers.length} ${numbers.reduce((sum, number) => sum + mixBits(number), 0)}`;
+
 export class Texts {
   #rows;
   #round = 0; // Texts of earlier rounds are outdated.
@@ -26,8 +28,6 @@ export class Texts {
   #known = new Map();
   /** @type {WeakMap<string[], string>} */
   #keys = new WeakMap();
-  /** @type {WeakMap<State|Group, any>} cache for `shown` */
-  #shown = new WeakMap();
 
   /** @param {Map<string, number>} rows the number of each image */
   constructor(rows) {
@@ -42,14 +42,12 @@ export class Texts {
   set saved({ round, known }) {
     this.#round = round;
     this.#known = known;
-    this.#shown = new WeakMap();
   }
 
   /** @param {string[]} ids @param {Cluster} cluster the server's description */
   set(ids, { description, description_note: note, score, broad = false, evidence, suggestions = [] }) {
     this.#known.set(this.#keyOf(ids), { description: description ?? "", note: note ?? "", score: score ?? null,
       broad, evidence: evidence ?? [], suggestions, round: this.#round });
-    this.#shown = new WeakMap();
   }
 
   /** All texts so far are outdated; they are shown until others replace them. */
@@ -62,24 +60,13 @@ export class Texts {
     return basis.length === 0 || (this.#textOf(basis)?.round ?? 0) < this.#round;
   }
 
-  /** The state with these texts, or the same object if nothing changes. @param {State} state @returns {State} */
-  shown(state) {
-    return this.#once(state, () => {
-      const groups = state.groups.map((group) => this.#once(group, () => this.#described(group)));
-      return groups.every((group, index) => group === state.groups[index]) ? state : { ...state, groups };
-    });
+  /** Whether exactly these images have been described. @param {string[]} ids */
+  has(ids) {
+    return this.#textOf(ids) !== undefined;
   }
 
-  /** @template {State|Group} T @param {T} key @param {() => T} make @returns {T} */
-  #once(key, make) {
-    if (!this.#shown.has(key)) {
-      this.#shown.set(key, make());
-    }
-    return this.#shown.get(key);
-  }
-
-  /** @param {Group} group */
-  #described(group) {
+  /** The group with its latest text, or the same object if nothing changes. @param {Group} group */
+  described(group) {
     const own = this.#textOf(group.ids);
     const text = own ?? this.#textOf(group.basis);
     const basis = own ? group.ids : group.basis;
@@ -95,10 +82,9 @@ export class Texts {
     return this.#known.get(this.#keyOf(ids));
   }
 
-  /** An order-independent hash of the images. @param {string[]} ids */
+  /** @param {string[]} ids */
   #keyOf(ids) {
-    const key = this.#keys.get(ids)
-      ?? `${ids.length} ${ids.reduce((sum, id) => sum + mixBits(1 + (this.#rows.get(id) ?? 0)), 0)}`;
+    const key = this.#keys.get(ids) ?? fingerprint(ids.map((id) => 1 + (this.#rows.get(id) ?? 0)));
     this.#keys.set(ids, key);
     return key;
   }

@@ -24,11 +24,6 @@ const MAX_NAME_BYTES = 127; // the server's limit
  * @typedef {{name: string, groups: G[], size: number}} Theme `size` counts the images of its groups
  */
 
-/**
- * Gives the name `text` to a theme, or to the theme of some images.
- * @typedef {{text: string, theme?: string, ids?: Set<string>}} ThemeEdit
- */
-
 /** @param {string} typed */
 export function cleanThemeName(typed) {
   const name = cleanName(typed);
@@ -55,23 +50,6 @@ export function listThemes(groups, themeOf) {
     }
   }
   return [...themes.values()].sort((a, b) => Number(isOtherTheme(a)) - Number(isOtherTheme(b)) || b.size - a.size);
-}
-
-/**
- * The theme that most of these images have, after the edits.
- * @param {string[]} ids
- * @param {(id: string) => string|null} original the theme that the server gave an image
- * @param {ThemeEdit[]} edits
- */
-export function themeOfMost(ids, original, edits) {
-  /** @type {Map<string|null, number>} */
-  const counts = new Map();
-  for (const id of ids) {
-    const name = edits.reduce((now, edit) =>
-      (edit.ids?.has(id) || edit.theme === now ? edit.text : now), original(id));
-    counts.set(name, (counts.get(name) ?? 0) + 1);
-  }
-  return [...counts].reduce((best, entry) => (entry[1] > best[1] ? entry : best))[0];
 }
 
 /**

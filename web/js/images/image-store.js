@@ -118,6 +118,8 @@ const keyOf = (file, path) => `${file.size} ${file.lastModified} ${path}`;
  * "picture" (detail.id) when a thumbnail came or is known not to come.
  */
 export class ImageStore extends EventTarget {
+  /** @type {{path: string, why: string}[]} files that were chosen too, but are no usable images */
+  skipped = [];
   #images = new Map();
   #ids = new Ids();
   #keys = new Map(); // key of a file -> id
@@ -192,11 +194,13 @@ export class ImageStore extends EventTarget {
   clear() {
     this.remove(...this.#images.keys());
     this.#ids.clear();
+    this.skipped = [];
   }
 
   /** Another store of the same images; what is removed from one stays in the other. */
   copy() {
     const copy = new ImageStore();
+    copy.skipped = this.skipped;
     for (const image of this) {
       copy.#ids.add(image.id);
       copy.#insert(image);

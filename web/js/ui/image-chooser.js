@@ -19,8 +19,13 @@ const SLOW_MS = 300;
 const SLICE = 500; // images that are added at once
 const UPDATE_MS = 200; // thumbnails come by the thousand
 
-/** Sends "chosen" when images came, "start" when they are to be grouped. Needs `notices`, then `store`. */
+/**
+ * Sends "coming" before it takes files, "chosen" when images came, and "start" when they are to be grouped.
+ * Needs `notices`, then `store`.
+ */
 export class ImageChooser extends HTMLElement {
+  /** Whether files that are dropped on the page are taken even while the chooser is hidden. */
+  takesDrops = false;
   #notices;
   #limitNotices;
   #store;
@@ -50,7 +55,7 @@ export class ImageChooser extends HTMLElement {
     this.#options.node.open = true;
     document.querySelector(".settings .one-off").append(this.#options.node);
     listenForFiles(this.#find(".drop"), {
-      isOpen: () => !this.hidden && !document.querySelector("dialog[open]"),
+      isOpen: () => (!this.hidden || this.takesDrops) && !document.querySelector("dialog[open]"),
       onFiles: (found) => this.take(found),
     });
     document.addEventListener("languagechange", () => this.#write());
@@ -108,12 +113,15 @@ export class ImageChooser extends HTMLElement {
 
   /** Add files as drop-area.js gives them. */
   async take(found) {
+    this.dispatchEvent(new Event("coming"));
     const slow = setTimeout(() => this.#setBusy(true), SLOW_MS);
     const before = this.#store.size;
     try {
       const { files, unreadable } = await found;
       const { images, others } = await sortOut(files);
       const twice = await this.#add(images);
+      const paths = new Set(files.map(({ path }) => path).concat(unreadable.map(({ path }) => path)));
+      this.#store.skipped = [...this.#store.skipped.filter(({ path }) => !paths.has(path)), ...unreadable, ...others];
       this.#tellLeftOut([...unreadable, ...others], twice);
       if (twice.length < images.length) {
         say(t("choose.chosen", this.#summary()), { also: true });

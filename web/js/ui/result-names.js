@@ -2,7 +2,6 @@
 // ones for edited groups.
 
 import { describerOf } from "../api/describe.js";
-import { isByCategory } from "../collection/criterion.js";
 import { keepNamed } from "../collection/namer.js";
 import { t } from "../i18n.js";
 import { WorkBar } from "./collection/work-bar.js";
@@ -23,7 +22,6 @@ export class ResultNames {
     this.#collection = collection;
     const isDefault = !options.describer && options.effort !== "quick";
     this.#work.node.classList.add("naming");
-    collection.byCategory = isByCategory(options);
     keepNamed(collection, describerOf(images, options, signal), signal);
     document.addEventListener("siglip", () => isDefault && collection.expireDescriptions(), { signal });
   }
