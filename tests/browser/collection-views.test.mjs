@@ -238,6 +238,20 @@ pageTest("images are selected on the map and leave their groups", at("map"), { w
   await page.waitForFunction(() => document.querySelector("canvas").width > 300);
   await eventually(async () => assert.ok(await colours() > 50, "regions, pictures and names"));
 
+  const [frame, tools] = await Promise.all([canvas, view.locator(".map-tools")].map((one) => one.boundingBox()));
+  assert.ok(tools.y >= frame.y + frame.height, "the tools cover no photo");
+
+  const positionAfter = async (key) => {
+    const before = page.url();
+    await canvas.press(key);
+    await page.waitForURL((url) => url.href !== before);
+    return new URLSearchParams(page.url().split("?")[1]).get("at");
+  };
+  const [, , , span] = (await positionAfter("+")).split("_");
+  await page.reload();
+  assert.equal((await positionAfter("ArrowLeft")).split("_")[3], span, "a reload keeps the zoom");
+  assert.equal(await positionAfter("0"), null);
+
   await button(page, "map.lasso").click();
   const { x, y, width, height } = await canvas.boundingBox();
   const edge = 8; // within the round corners

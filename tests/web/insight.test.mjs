@@ -9,6 +9,7 @@ import { compareCopies } from "../../web/js/insight/copies.js";
 import { areSnapshots } from "../../web/js/insight/dates.js";
 import { filterOfPlace, nameOfPlace, shortNameOfPlace } from "../../web/js/insight/places.js";
 import { pathOf, toLines, toTable } from "../../web/js/insight/lists.js";
+import { makeIslands } from "../../web/js/insight/map-islands.js";
 import { MapPoints } from "../../web/js/insight/map-points.js";
 import { regionsOf } from "../../web/js/insight/map-regions.js";
 import { spacingOf, spread } from "../../web/js/insight/map-spread.js";
@@ -98,6 +99,20 @@ test("images on one spot are moved apart, groups stay where they are", async () 
       const apart = Math.hypot(points.x[i] - points.x[j], points.y[i] - points.y[j]);
       assert.ok(apart > 0.8 * spacingOf(points), `${i} and ${j}: ${apart}`);
     }
+  }
+});
+
+test("categories that cut across the subjects get islands, with their names on top", () => {
+  for (const [count, groups, isLandscape] of [[1, 1, true], [90, 7, true], [90, 7, false], [400, 399, true]]) {
+    const points = new MapPoints(Array.from({ length: count }, (_, i) => [i, Math.sin(i), Math.cos(3 * i), i === 5 ? null : i % groups]));
+    const heads = makeIslands(points, isLandscape);
+    assert.ok([...points.x, ...points.y].every((value) => Math.abs(value) <= 1));
+    assert.equal(new Set(Array.from(points.x, (x, i) => `${x} ${points.y[i]}`)).size, count);
+    assert.equal(heads.length, points.groups.length);
+    heads.forEach((head, group) => {
+      assert.deepEqual(new Set(points.inBox(points.boxOf(group)).map((i) => points.group[i])), new Set([group]));
+      assert.equal(points.group[points.nearest(head, Infinity)], group);
+    });
   }
 });
 

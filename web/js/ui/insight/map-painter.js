@@ -11,9 +11,9 @@ import { MAX_SPREAD, spacingOf } from "../../insight/map-spread.js";
  * @typedef {{left: number, top: number, right: number, bottom: number, group: number}} Label in screen
  *   coordinates
  * @typedef {{points: MapPoints, regions: Regions, names: string[],
- *   selected: Set<number>,
+ *   selected: Set<number>, isPlain: boolean,
  *   pictureOf: (image: number) => ImageBitmap|null}} Scene `selected` has point indices; `pictureOf` is null until
- *   loaded
+ *   loaded. `isPlain`: the groups get no hues, which would contradict names such as "Green"
  * @typedef {{dark: boolean, text: string, paper: string, accent: string}} Colours
  */
 
@@ -97,6 +97,11 @@ export class MapPainter {
     this.#context = /** @type {CanvasRenderingContext2D} */ (canvas.getContext("2d"));
   }
 
+  /** @param {number} group */
+  #colourOf(group) {
+    return colourOf(this.#scene?.isPlain ? -1 : group, this.#colours.dark);
+  }
+
   /** @param {Scene} scene @param {Colours} colours */
   take(scene, colours) {
     const { points, regions: { size, owner, strength } } = scene;
@@ -105,14 +110,14 @@ export class MapPainter {
     this.#colours = colours;
     // Packed RGBA, assuming little-endian.
     this.#tones = Uint32Array.from({ length: groups.length + 1 }, (_, i) => {
-      const [red, green, blue] = colourOf(i - 1, colours.dark);
+      const [red, green, blue] = this.#colourOf(i - 1);
       return (255 << 24 | blue << 16 | green << 8 | red) >>> 0;
     });
     this.#labelOffsets = labelOffsetsOf(scene);
     this.#widths = [];
     const image = new ImageData(size, size);
     owner.forEach((group, cell) => {
-      const [red, green, blue] = colourOf(group, colours.dark);
+      const [red, green, blue] = this.#colourOf(group);
       image.data.set([red, green, blue, group < 0 ? 0 : 70 * strength[cell]], 4 * cell);
     });
     this.#ground.width = size;
@@ -220,7 +225,7 @@ export class MapPainter {
         taken.set(`${column} ${row}`, place);
       }
       if (picture) {
-        const [red, green, blue] = colourOf(points.group[i], this.#colours.dark);
+        const [red, green, blue] = this.#colourOf(points.group[i]);
         const half = size / 2 - 1.5;
         context.fillStyle = selected.has(i) ? this.#colours.accent : `rgb(${red} ${green} ${blue})`;
         const edge = selected.has(i) ? 3 : 1;
@@ -255,7 +260,7 @@ export class MapPainter {
         && label.top < other.bottom + 4 && label.bottom > other.top - 4)) {
         continue;
       }
-      const [red, green, blue] = colourOf(group, this.#colours.dark);
+      const [red, green, blue] = this.#colourOf(group);
       context.beginPath();
       context.roundRect(label.left, label.top, 2 * half, 24, 12);
       context.fillStyle = this.#colours.paper;

@@ -1,6 +1,8 @@
 // <ic-map>: a map of a collection, on which similar images lie together.
 
+import { isByCategory } from "../../collection/criterion.js";
 import { plural, t } from "../../i18n.js";
+import { makeIslands } from "../../insight/map-islands.js";
 import { MapPoints } from "../../insight/map-points.js";
 import { regionsOf } from "../../insight/map-regions.js";
 import { spacingOf, spread } from "../../insight/map-spread.js";
@@ -11,6 +13,7 @@ import { groupingsOf } from "../group-by.js";
 import { GroupsBar } from "../groups-bar.js";
 import { icon } from "../icons.js";
 import { say } from "../live.js";
+import { addressValues, keptPlace, noteInAddress } from "../route.js";
 import { listenForGestures } from "./map-gestures.js";
 import { MapPainter } from "./map-painter.js";
 
@@ -27,6 +30,7 @@ const NAME_PX = 28; // room for labels at the top
 const PICTURES = 1500; // cached thumbnails
 const PICTURE_PX = 128;
 const MAX_DOWNLOADS = 12; // concurrent downloads
+const REST_MS = 150; // Browsers limit how often the address may change.
 const REDRAWING = ["move", "hide", "unhide", "undo", "redo", "elsewhere", "level", "grown"]; // changes that move or remove points
 const DARK = matchMedia("(prefers-color-scheme: dark)");
 
@@ -39,6 +43,11 @@ export class MapView extends CollectionView {
   #names = [];
   #camera = { x: 0, y: 0, scale: 1 };
   #isWhole = true; // Fit the whole map until the user moves it.
+  #hasIslands = false;
+  #grouping = 0; // the id of the one that is drawn, whatever its stop
+  /** @type {string|null} the grouping and the position that the camera and the address last agreed on */
+  #noted = null;
+  #timer = 0;
   #canvas = /** @type {HTMLCanvasElement} */ (element("canvas", { className: "map", tabIndex: 0,
     role: "application" }));
   #painter = new MapPainter(this.#canvas);
@@ -94,6 +103,7 @@ export class MapView extends CollectionView {
       (REDRAWING.includes(/** @type {CustomEvent} */ (event).detail.kind) ? this.reload() : this.#bar?.draw()), { signal: this.life });
     this.whole.addEventListener("grouping", () => this.reload(), { signal: this.life });
     this.whole.addEventListener("level", () => this.#bar?.draw(), { signal: this.life });
+    addEventListener("hashchange", () => this.#followAddress(), { signal: this.life });
     this.#observer.observe(this.#canvas);
     DARK.addEventListener("change", () => this.#takeScene(), { signal: this.life });
   }
@@ -101,6 +111,7 @@ export class MapView extends CollectionView {
   disconnectedCallback() {
     super.disconnectedCallback();
     this.#observer.disconnect();
+    clearTimeout(this.#timer);
     cancelAnimationFrame(this.#frame);
     this.#frame = 0;
   }
@@ -115,9 +126,16 @@ export class MapView extends CollectionView {
     const points = new MapPoints(places.filter(([, , , group]) => !byNumber.get(group ?? -1)?.hidden)
       .map(([image, x, y, group]) => [image, x, y, settings.strategy === "events" ? null : group])); // Events have no regions.
     points.turn(innerWidth > innerHeight);
-    await spread(points);
-    this.#regions = await regionsOf(points);
+    const heads = isByCategory(settings) && makeIslands(points, innerWidth > innerHeight);
+    await (heads || spread(points));
+    const regions = await regionsOf(points);
     await pause();
+    if (grouping !== this.whole.grouping.id) {
+      return; // The load of the other grouping has begun.
+    }
+    this.#regions = { ...regions, peaks: heads || regions.peaks };
+    this.#hasIslands = Boolean(heads);
+    this.#grouping = this.whole.baseGrouping.id;
     this.#points = points;
     this.#names = points.groups.map((group) => titleOf(byNumber.get(group)));
   }
@@ -129,12 +147,14 @@ export class MapView extends CollectionView {
     const focused = [...this.#bar?.node.querySelectorAll("button, input") ?? []].findIndex((node) => node === document.activeElement);
     this.#bar = new GroupsBar(this.actions, groupingsOf(this.whole), {});
     this.fill(this.#bar.node, ...(count === 0 ? [element("p", { className: "view-empty" }, t("map.none"))]
-      : [element("div", { className: "map-frame" }, this.#canvas, this.#peek, this.#tools()),
-        element("p", { className: "hint" }, t("map.lead"), " ", element("span", { className: "keys-hint" }, t("map.keys")))]));
+      : [element("div", { className: "map-frame" }, this.#canvas, this.#peek),
+        element("div", { className: "map-foot" }, this.#tools(),
+          element("p", { className: "hint" }, t("map.lead"), " ", element("span", { className: "keys-hint" }, t("map.keys"))))]));
     this.#bar.draw();
     /** @type {HTMLElement|undefined} */ (this.#bar.node.querySelectorAll("button, input")[focused])?.focus();
     this.actions.noteShown();
     this.#takeScene();
+    this.#followAddress();
   }
 
   #tools() {
@@ -157,7 +177,7 @@ export class MapView extends CollectionView {
     return element("div", { className: "view-tools map-tools" }, goTo, lasso,
       tool("zoomOut", "lightbox.zoomOut", () => this.#zoom(1 / STEP)),
       tool("zoomIn", "lightbox.zoomIn", () => this.#zoom(STEP)),
-      tool("whole", "map.whole", () => this.#showAll()));
+      tool("whole", "map.whole", () => this.#goToWhole()));
   }
 
   // ---- Painting ----
@@ -174,7 +194,7 @@ export class MapView extends CollectionView {
     if (selected.size > 0) {
       this.#points.images.forEach((image, i) => selected.has(String(image)) && indices.add(i));
     }
-    this.#painter.take({ points: this.#points, regions: this.#regions, names: this.#names,
+    this.#painter.take({ points: this.#points, regions: this.#regions, names: this.#names, isPlain: this.#hasIslands,
       selected: indices, pictureOf: (image) => this.#pictureOf(image) },
     { dark: DARK.matches, text: style.getPropertyValue("--text"),
       paper: style.getPropertyValue("--paper"), accent: style.getPropertyValue("--accent") });
@@ -244,23 +264,36 @@ export class MapView extends CollectionView {
   /** @param {number} dx @param {number} dy in px */
   #pan(dx, dy) {
     const { x, y, scale } = this.#camera;
-    this.#isWhole = false;
     this.#camera.x = Math.max(-1, Math.min(1, x - dx / scale));
     this.#camera.y = Math.max(-1, Math.min(1, y - dy / scale));
-    this.#paint();
+    this.#moved();
   }
 
   /** @param {number} factor @param {Point} [at] the fixed point */
   #zoom(factor, at = { x: this.#canvas.clientWidth / 2, y: this.#canvas.clientHeight / 2 }) {
     const before = this.#onMap(at);
-    const least = Math.min(this.#canvas.clientWidth, this.#canvas.clientHeight) / 3;
-    const most = MAX_ZOOM * Math.max(1, Math.sqrt(this.#points.length) / 30);
-    this.#camera.scale = Math.max(least, Math.min(most, this.#camera.scale * factor));
+    this.#camera.scale = this.#allowed(this.#camera.scale * factor);
     const after = this.#onMap(at);
-    this.#isWhole = false;
     this.#camera.x += before.x - after.x;
     this.#camera.y += before.y - after.y;
+    this.#moved();
+  }
+
+  /** The canvas's shorter side, in px. */
+  get #side() {
+    return Math.min(this.#canvas.clientWidth, this.#canvas.clientHeight);
+  }
+
+  /** @param {number} scale */
+  #allowed(scale) {
+    return Math.max(this.#side / 3, Math.min(MAX_ZOOM * Math.max(1, Math.sqrt(this.#points.length) / 30), scale));
+  }
+
+  #moved(isWhole = false) {
+    this.#isWhole = isWhole;
     this.#paint();
+    clearTimeout(this.#timer);
+    this.#timer = window.setTimeout(() => this.#notePosition(), REST_MS);
   }
 
   /** Show a part of the map as large as it fits, with room for names. @param {Box} box */
@@ -270,7 +303,6 @@ export class MapView extends CollectionView {
     const scale = Math.min(clientWidth / (right - left + room),
       (clientHeight - NAME_PX) / (bottom - top + room));
     this.#camera = { x: (left + right) / 2, y: (top + bottom - NAME_PX / scale) / 2, scale };
-    this.#isWhole = false;
     this.#paint();
   }
 
@@ -282,7 +314,51 @@ export class MapView extends CollectionView {
   /** @param {number} group index of a name */
   #goTo(group) {
     this.#fit(this.#points.boxOf(group));
+    this.#moved();
     say(this.#names[group]);
+  }
+
+  #goToWhole() {
+    this.#showAll();
+    this.#moved(true);
+  }
+
+  // ---- The address ----
+  // "at=IMAGE_DX_DY_SPAN" is a photo, the centre's distance from it, and how much of the map is in sight. It is
+  // relative to a photo because the map lies differently on an upright screen.
+
+  get #positionInAddress() {
+    return `${this.#grouping} ${addressValues().get("at")}`;
+  }
+
+  #notePosition() {
+    const { x, y, scale } = this.#camera;
+    const points = this.#points;
+    const i = this.#isWhole ? -1 : points.nearest({ x, y }, Infinity);
+    if (keptPlace()?.view === "map") {
+      noteInAddress({ at: i < 0 ? null
+        : [points.images[i], x - points.x[i], y - points.y[i], this.#side / scale].map((value) => Number(value.toFixed(4))).join("_") });
+      this.#noted = this.#positionInAddress;
+    }
+  }
+
+  #followAddress() {
+    const points = this.#points;
+    if (keptPlace()?.view !== "map" || this.#side === 0) {
+      return;
+    }
+    const [image, dx, dy, span] = (addressValues().get("at") ?? "").split("_").map(Number);
+    const i = points.images.indexOf(image);
+    if (this.#noted === this.#positionInAddress) {
+      this.#isWhole && this.#showAll(); // An edit may have changed the map's size.
+    } else if (i >= 0 && Number.isFinite(dx + dy) && span > 0) {
+      this.#camera = { x: points.x[i] + dx, y: points.y[i] + dy, scale: this.#allowed(this.#side / span) };
+      this.#isWhole = false;
+      this.#paint();
+    } else {
+      this.#showAll();
+    }
+    this.#noted = this.#positionInAddress;
   }
 
   // ---- Selecting ----
@@ -361,7 +437,7 @@ export class MapView extends CollectionView {
       ArrowLeft: () => this.#pan(PAN_PX, 0), ArrowRight: () => this.#pan(-PAN_PX, 0),
       ArrowUp: () => this.#pan(0, PAN_PX), ArrowDown: () => this.#pan(0, -PAN_PX),
       "+": () => this.#zoom(STEP), "=": () => this.#zoom(STEP), "-": () => this.#zoom(1 / STEP),
-      0: () => this.#showAll(),
+      0: () => this.#goToWhole(),
       Enter: withImage((image) => this.#open(image)),
       " ": withImage((image) => this.selection.toggle("image", String(image))),
     };
