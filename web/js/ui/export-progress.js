@@ -10,6 +10,7 @@ import { say } from "./live.js";
 import { reportFailure } from "./notice-list.js";
 
 const MAX_NAMES = 10;
+const SHOWN_MS = 9000; // for an outcome that names nothing to look into
 
 /** "a.jpg, b.jpg", and how many more there are. @param {string[]} names */
 export const namesText = (names) =>
@@ -33,6 +34,7 @@ export class ExportProgress {
     { "aria-label": t("edit.dismiss"), title: t("edit.dismiss") });
   /** @type {AbortController|null} */
   #abort = null;
+  #timer = 0;
 
   node = element("div", { className: "dock-bar export-bar", hidden: true }, this.#text, this.#bar,
     this.#cancel, this.#close);
@@ -50,7 +52,11 @@ export class ExportProgress {
     try {
       const made = await exportAs(request, collection, images, { ...how, signal,
         onProgress: (/** @type {{done: number, total: number}} */ progress) => this.update(progress) });
-      this.end(made ? outcome(made) : "");
+      const text = made ? outcome(made) : "";
+      this.end(text);
+      if (made && text === t("edit.exported", { name: made.name })) {
+        this.#timer = window.setTimeout(() => this.node.contains(document.activeElement) || this.#hide(), SHOWN_MS);
+      }
     } catch (error) {
       this.end(isCancellation(error) ? t("edit.exportCancelled") : "");
       reportFailure(error, { what: t("edit.exportFailed") });
@@ -84,6 +90,7 @@ export class ExportProgress {
 
   /** @param {string} text @param {boolean} running */
   #write(text, running) {
+    clearTimeout(this.#timer);
     this.#text.textContent = text;
     this.#bar.hidden = !running;
     this.#cancel.hidden = !running;
