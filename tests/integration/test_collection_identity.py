@@ -56,7 +56,8 @@ class Watched(CollectionTest):
     def update(self, **options):
         self.server.send_json("POST", self.collection + "/update", options)
         job = self.server.wait()[0]
-        self.assertEqual((job["state"], job["message"]), ("done", None))
+        self.assertEqual(job["state"], "done")
+        self.assertRegex(job["message"] or "", r"^(Removed \d+ images? that the folder no longer has\.)?$")
         return self.numbers()
 
 

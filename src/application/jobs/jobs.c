@@ -159,8 +159,12 @@ static void write_summary(struct ica_job *job, const struct ica_collection_summa
             "They stay in the collection until you update it with forget_missing.",
             summary->n_missing);
     } else if (summary->n_failed > 0) {
-        (void)snprintf(job->message, sizeof job->message, "%zu images cannot be read. %.400s",
-                       summary->n_failed, summary->failure);
+        (void)snprintf(job->message, sizeof job->message, "%zu image%s cannot be read. %.400s",
+                       summary->n_failed, ica_plural(summary->n_failed), summary->failure);
+    }
+    if (summary->n_gone > 0) {
+        add_to_message(job, "Removed %zu image%s that the folder no longer has.", summary->n_gone,
+                       ica_plural(summary->n_gone));
     }
     if (*summary->like_hidden) {
         add_to_message(job, "%s", summary->like_hidden);
