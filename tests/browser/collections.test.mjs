@@ -177,7 +177,7 @@ test("a folder of this computer is opened, its groups merged by dragging and tak
   const client = new Client(page);
   await client.button("kept.ownFolder").click();
   await client.chooseFolder("/no/such/folder");
-  await page.getByRole("alert").filter({ hasText: "/no/such/folder" }).waitFor();
+  await page.getByRole("alert").filter({ hasText: t("error.reason.noFile") }).waitFor();
   await client.chooseFolder(dirname(samples()[0]));
   await client.waitForCards(KINDS);
   await page.locator(".kept-names", { hasText: plural("wall.photos", samples().length) }).waitFor();

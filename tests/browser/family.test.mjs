@@ -159,6 +159,44 @@ pageTest("an album is arranged, renamed and deleted", () => family.url("/albums"
   await page.getByRole("link", { name: "Gift" }).waitFor();
 });
 
+pageTest("an album's refused name stays in its dialog, and a failure stays on the page", () => family.url("/albums"),
+  { ...SCREENS[0], tolerate: /status of 400|ERR_FAILED/ }, async (page) => {
+    const client = new Client(page);
+    const dialog = page.getByRole("dialog");
+    const create = async (name) => {
+      await dialog.getByRole("textbox").fill(name);
+      await page.keyboard.press("Enter");
+    };
+    await client.button("albums.new").click();
+    await create("Ж".repeat(150));
+    await dialog.getByText(t("error.reason.nameLength")).waitFor();
+    assert.equal(await dialog.getByRole("textbox").inputValue(), "Ж".repeat(150));
+    await create("T-shirts");
+    await page.getByRole("link", { name: "T-shirts" }).waitFor();
+    await client.button("albums.new").click();
+    await create("t-shirts");
+    await dialog.getByText(t("edit.taken")).waitFor();
+    await page.keyboard.press("Escape");
+
+    const addTo = async (name) => {
+      await page.locator(".photo").first().click({ modifiers: ["Control"] });
+      await client.act("albums.add");
+      await client.moveDialog.getByRole("searchbox").fill(name);
+      await page.keyboard.press("Enter");
+    };
+    await page.goto(family.url("/timeline"));
+    await addTo("shirt");
+    await client.dock.getByText(t("albums.did.new", { title: "shirt" })).waitFor();
+    await page.route("**/decisions", (route) => route.abort(), { times: 1 });
+    await addTo("T-shirts");
+    const failure = page.locator(".failures .notice", { hasText: t("error.title.connection") });
+    await failure.waitFor();
+    await page.waitForResponse(/\/v1\/jobs\?/); // The server answers again.
+    await page.waitForResponse(/\/v1\/collections\/\w+$/);
+    assert.equal(await page.locator(".success:visible").count(), 0);
+    await failure.getByLabel(t("choose.dismiss")).click();
+  });
+
 pageTest("Export offers the selection, and years share a row", () => family.url("/events"), SCREENS[0], async (page) => {
   const client = new Client(page);
   await client.waitForGrouping(t("byEvent.title"));

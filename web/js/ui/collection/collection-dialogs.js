@@ -3,9 +3,11 @@
 import { info } from "../../api/client.js";
 import * as api from "../../api/collections.js";
 import { pick } from "../../collection/criterion.js";
+import { isCancellation } from "../../failure.js";
 import { language, plural, t } from "../../i18n.js";
 import { ClusterOptions } from "../cluster-options.js";
 import { button, element } from "../element.js";
+import { reportFailure } from "../notice-list.js";
 import { openSheet, problemLine } from "../sheet.js";
 import { browseFolders, folderName } from "./folder-browser.js";
 
@@ -38,10 +40,15 @@ export function askNewFolder(collection) {
  * Show the grouping options in a dialog.
  * @param {{title: string, hint: string, submit: string}} texts
  * @param {Record<string, string>} settings initial values
- * @param {(settings: Record<string, string>) => unknown} use receives the chosen settings
+ * @param {(settings: Record<string, string>) => Promise<unknown>} use receives the chosen settings. Its work shows on the page,
+ *   so the dialog closes, and returns with them if it rejects
+ * @param {unknown} [refusal] why `settings` could not be used
  * @returns {Promise<void>} once the dialog is open
  */
-export async function askSettings({ title, hint, submit }, settings, use) {
+export async function askSettings(texts, settings, use, refusal) {
+  const { title, hint, submit } = texts;
+  const problem = problemLine();
+  problem.show(refusal);
   const options = new ClusterOptions(() => {}, { sends: false });
   options.offer(await info());
   options.fields = settings;
@@ -52,12 +59,13 @@ export async function askSettings({ title, hint, submit }, settings, use) {
     event.preventDefault();
     dialog.close();
     const vocabulary = /^$|[,\n]/.test(names.value) ? names.value : `${names.value}\n`; // a list of one
-    use(Object.fromEntries(Object.entries({ ...options.fields, vocabulary }).filter(([, value]) => value !== "")));
+    const chosen = Object.fromEntries(Object.entries({ ...options.fields, vocabulary }).filter(([, value]) => value !== ""));
+    use(chosen).catch((error) => isCancellation(error) || askSettings(texts, chosen, use, error)).catch(reportFailure);
   };
   const dialog = openSheet(title, [element("p", { className: "hint" }, hint),
     element("form", { onsubmit }, options.node,
       element("p", { className: "field" }, element("label", { htmlFor: names.id }, t("kept.vocabulary")), names,
-        element("span", { className: "hint", id: "vocabulary-hint" }, t("kept.vocabularyWhy"))),
+        element("span", { className: "hint", id: "vocabulary-hint" }, t("kept.vocabularyWhy"))), problem.node,
       element("p", { className: "sheet-buttons" }, button("button primary", submit, null, { type: "submit" })))]);
 }
 

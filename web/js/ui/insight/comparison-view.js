@@ -203,9 +203,9 @@ export class ComparisonView extends CollectionView {
     return this.attempt(() => askSettings(texts, {}, (settings) => this.#add(settings)));
   }
 
-  /** @param {Record<string, string>} settings */
+  /** Rejects if it fails, so that the dialog returns with the options. @param {Record<string, string>} settings */
   async #add(settings) {
-    await this.attempt(async () => {
+    try {
       const { id, job } = await this.client.createGrouping(this.collection.id, { settings });
       const ended = await this.client.waitForJob(job, { signal: this.life,
         onProgress: ({ stage, done, total }) => this.#work.show(
@@ -215,8 +215,9 @@ export class ComparisonView extends CollectionView {
       }
       this.#sides.after = id;
       await this.reload();
-    });
-    this.#work.hide();
+    } finally {
+      this.#work.hide();
+    }
   }
 }
 
