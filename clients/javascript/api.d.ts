@@ -903,6 +903,12 @@ export interface components {
              * @default true
              */
             follow?: boolean;
+            /** @description `gather`, `name`, `theme`: the decision was made earlier, on groups that the collection need not have, such as those of a one-off run. This is the highest image number at that time. Its group is then described by `witnesses` and `group_size`; without `group`, it gets a new number. A merge lists all of its `images`, and in `groups` those emptied groups that have a number. */
+            last_image?: number;
+            /** @description With `last_image`: an even sample of the images that the group had. */
+            witnesses?: number[];
+            /** @description With `last_image`: how many images the group had. Required unless there is `into` or `theme`. */
+            group_size?: number;
             /** @description `gather`, `split`, `distinct`, `keep`, `label`, `fits`, `cull`, `fine`, `date`, `place`, `favourite`, `album-...`: the affected images; `cover`: the cover image. */
             images?: number[];
             /** @description `cull`: for each of `images`, the image that is kept in its place: itself if it stays, another one that stays by this decision, or 0 for none. Without it, all are set aside. */
@@ -930,6 +936,8 @@ export interface components {
             revision: number;
             /** @description The group's number. */
             group: number | null;
+            /** @description After an undo or a redo, if files of the photos that are no longer set aside were away: how many have been moved back, and which could not be. Only a key with admin rights moves them. */
+            files?: components["schemas"]["MoveOutcome"];
             /** @description In a grouping by category: the other images that moved. One undo takes them back too. */
             followers?: {
                 /** @description Its number. */

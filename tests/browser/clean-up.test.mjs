@@ -2,7 +2,7 @@
 // Cleaning up a camera roll by keyboard: duplicates, bursts and bad shots, and taking it back.
 
 import assert from "node:assert/strict";
-import { readdirSync } from "node:fs";
+import { readdirSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { after, before } from "node:test";
 
@@ -158,7 +158,36 @@ pageTest("set-aside photos are moved to a folder or the bin, and back", () => `$
     await told("movedBack");
     assert.deepEqual(readdirSync(photos.path), files);
 
+    const undo = () => page.locator("ic-clean-up").getByRole("button", { name: t("edit.undo") }).click();
+    await choose(t("cleanUp.toBin"));
+    await told("movedToBin");
+    await undo();
+    await page.locator(".view-lead b").getByText(/^0 /).waitFor();
+    await page.locator(".copy", { hasText: roll.copy }).waitFor();
+    assert.deepEqual(readdirSync(photos.path), files);
+
+    await page.keyboard.press("Enter");
+    await page.locator(".view-lead b").getByText(/^1 /).waitFor();
+    await choose(t("cleanUp.toBin"));
+    await told("movedToBin");
+    await page.route("**/clean-up/review", (route) => route.fulfill({ json: { questions: [], suggested: [], removable: [] } }));
+    await page.getByRole("link", { name: t("tabs.review") }).click();
+    await page.locator("[data-section=aside]").click(); // No queue is left that leads there.
+    await page.getByRole("button", { name: t("cleanUp.free") }).click();
+    await page.getByRole("button", { name: plural("cleanUp.backFromBin", 1) }).waitFor();
+    await page.keyboard.press("Escape");
+
+    rmSync(join(elsewhere.path, "data", "Trash"), { recursive: true });
+    await undo();
+    const failure = page.locator(".failures .notice");
+    await failure.getByText(`${plural("cleanUp.notBack", 1)} ${roll.copy}: ${t("error.reason.lost")}`).waitFor();
+    await assertFits(page, "a failure");
+    assert.equal(await page.locator(".success:visible").count(), 0);
+    await failure.getByLabel(t("choose.dismiss")).click();
+
     await page.route("**/v1/session", (route) => route.fulfill({ json: { needs_key: false, name: "anna", rights: "write" } }));
+    await ask(`collections/${collection.id}/decisions`, { kind: "cull", images: [1], instead: [0] });
+    await page.reload();
     await page.getByRole("button", { name: t("cleanUp.free") }).click();
     await page.getByRole("dialog").getByText("--move-to").waitFor();
   });

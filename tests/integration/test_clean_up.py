@@ -8,7 +8,9 @@ import os
 import pathlib
 import shutil
 import struct
+import subprocess
 import tempfile
+import unittest
 import urllib.parse
 from unittest import mock
 
@@ -117,6 +119,85 @@ class CleanUp(CollectionTest):
         self.assertEqual(self.move("bin", back=True).json["photos"], 2)
         self.assertEqual({path.name for path in self.photos.iterdir()}, {path.name for path in self.roll.iterdir()})
         self.assertEqual({path.name for path in trash.rglob("*")}, {"files", "info"})
+
+    def start_with_a_bin(self):
+        """The server, the commands and trash-cli share a data folder of their own."""
+        self.trash = self.folder / "data" / "Trash"
+        desktop = mock.patch.dict(os.environ, XDG_DATA_HOME=str(self.trash.parent), XDG_CURRENT_DESKTOP="GNOME")
+        desktop.start()
+        self.addCleanup(desktop.stop)
+        self.start()
+
+    def undo(self):
+        answer = self.server.send_json("POST", self.path + "/undo", None, "*")
+        self.assertEqual(answer.status, 200, answer.body)
+        self.server.wait()
+        return answer.json.get("files")
+
+    def present(self):
+        names = {path.name for path in self.photos.iterdir()}
+        self.assertEqual(set(self.server.names(self.path).values()), names)
+        return names
+
+    def test_undo_returns_the_files_of_its_own_step_from_wherever_they_are(self):
+        self.start_with_a_bin()
+        everything = self.present()
+        self.cull({BLACK: None})
+        self.assertEqual(self.move(self.aside).json["photos"], 1)
+        self.assertEqual(self.server.wait()[0]["message"], "Removed 1 image that the folder no longer has.")
+        self.cull({BURST[0]: SHARP, SHARP: SHARP})
+        self.move(self.aside)
+        self.cull({BURST[2]: SHARP, SHARP: SHARP})
+        self.move("bin")
+
+        self.assertEqual(self.undo()["photos"], 1)
+        self.assertEqual(self.present(), everything - {BLACK, BURST[0]})
+        self.assertEqual({path.name for path in self.trash.rglob("*")}, {"files", "info"})
+        self.assertEqual(self.undo()["photos"], 1)
+        self.assertEqual((self.present(), self.moved()), (everything - {BLACK}, {BLACK}))
+        self.assertIn("moved 1 photo back", self.run_command("undo", "photos").stderr)
+        self.assertEqual(self.present(), everything)
+        self.assertEqual((self.photos / BLACK).read_bytes(), (self.roll / BLACK).read_bytes())
+        self.command("clean-up", "photos", "--move-back", self.aside)  # A script may still do both.
+
+        self.cull_burst()
+        self.assertIsNone(self.undo(), "no file was away")
+
+    def test_undo_names_the_files_that_cannot_return(self):
+        self.start_with_a_bin()
+        self.cull({BURST[0]: SHARP, SHARP: SHARP, BURST[2]: SHARP, BLACK: None})
+        self.move(self.aside)
+        (self.aside / BURST[0]).unlink()
+        (self.photos / BLACK).write_bytes(self.dark)
+        files = self.undo()
+        self.assertEqual((files["photos"], files["failed"]), (1, 2))
+        self.assertCountEqual([failure["path"] for failure in files["failures"]], [BURST[0], BLACK])
+        self.assertEqual(((self.photos / BLACK).read_bytes(), self.moved()), (self.dark, {BLACK}))
+
+        self.cull({OTHER: None})
+        self.move("bin")
+        shutil.rmtree(self.trash)
+        self.assertEqual(self.undo()["failures"], [{"path": OTHER, "reason": "It was deleted, or is in a place that is not known."}])
+
+    @unittest.skipUnless(shutil.which("trash-list"), "no trash-cli")
+    def test_a_desktop_tool_lists_and_restores_what_is_in_the_bin(self):
+        def tool(name, typed=""):
+            return subprocess.run([name], input=typed, cwd=self.photos, capture_output=True, text=True, check=True).stdout
+
+        self.start_with_a_bin()
+        everything, entry = self.present(), f" {self.photos.resolve()}/Set aside\n"
+        self.cull_burst()
+        self.move("bin")
+        self.assertIn(entry, tool("trash-list"))
+        self.assertEqual(self.undo()["photos"], 2)
+        self.assertNotIn(entry, tool("trash-list"))
+        self.assertEqual(self.present(), everything)
+
+        self.cull_burst()
+        self.move("bin")
+        tool("trash-restore", "0\n")
+        self.assertEqual({path.name for path in (self.photos / "Set aside").glob("IMG*")}, {BURST[0], BURST[2]})
+        self.assertEqual(self.server.get(self.path + "/clean-up/moves")["in_bin"], 0)
 
     def test_bursts_are_listed_everywhere(self):
         self.start()

@@ -8,6 +8,7 @@
 #include "application/collections/lookups.h"
 #include "base/memory.h"
 #include "cli/collections/collection_verbs.h"
+#include "cli/collections/copy_moves.h"
 #include "cli/console.h"
 #include "cli/listing.h"
 #include "domain/collection/decision.h"
@@ -273,11 +274,10 @@ enum ica_status ica_collections_undo_verb(struct ica_collection_command *command
                                           struct ica_error *err)
 {
     const bool redoes = ica_verb_is(command, "redo");
-    struct ica_collection_client *client = command->tools.client;
     const struct ica_snapshot *snapshot = command->snapshot;
     struct ica_snapshot *now = NULL;
     const char *id = snapshot->collection.id;
-    enum ica_status status = client->ops->undo(client, id, redoes, err);
+    enum ica_status status = ica_undo_with_files(command, redoes, err);
     if (!status) {
         status = ica_collection_load(command, id, &now, err);
     }

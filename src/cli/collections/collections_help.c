@@ -304,8 +304,9 @@ const struct ica_command_info ica_collections_subcommands[] = {
 
     {.name = "undo", .summary = "undo the last correction",
      .usage = {"[OPTION]... COLLECTION"},
-     .text = "Undoes the last correction, such as a rename, merge or move. To bring back moved\n"
-             "files, use --move-back of `duplicates` or `clean-up`.\n",
+     .text = "Undoes the last correction, such as a rename, merge or move. If it had set photos\n"
+             "aside, their moved files return. To bring back other moved files, use\n"
+             "--move-back of `duplicates` or `clean-up`.\n",
      .examples = "  image-cluster-ai collections undo family\n",
      .options = {{.name = "server"}}},
 

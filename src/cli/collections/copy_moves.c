@@ -2,10 +2,14 @@
 /* Reports on photos that are moved out of a collection's folder, and back. */
 #include "cli/collections/copy_moves.h"
 
+#include <stdlib.h>
+
+#include "base/text.h"
 #include "cli/console.h"
 #include "cli/interrupt.h"
 #include "cli/listing.h"
 #include "cli/sorting/moving.h"
+#include "exports/moves/photo_returns.h"
 
 static void report(void *context, const char *path, const struct ica_error *failure)
 {
@@ -76,4 +80,35 @@ enum ica_status ica_moves_undo(const struct ica_collection_command *command, str
     struct ica_command_moves self;
     ica_moves_begin(&self, command, command->settings->move_back);
     return ica_moves_end(command, &self, ica_photos_move_back(&self.moves, err), err);
+}
+
+static void report_absent(void *context, const char *path, const struct ica_error *failure)
+{
+    (void)context;
+    ica_complain("%s was not moved back: %s", path, failure->text);
+}
+
+enum ica_status ica_undo_with_files(const struct ica_collection_command *command, bool redoes,
+                                    struct ica_error *err)
+{
+    struct ica_collection_client *client = command->tools.client;
+    const struct ica_collection *collection = &command->snapshot->collection;
+    if (*command->settings->server) { /* it moves the files itself */
+        return client->ops->undo(client, collection->id, redoes, err);
+    }
+    struct ica_number_list aside = {0};
+    struct ica_photo_moves moves = {.collections = command->tools.collections,
+                                    .report = report_absent};
+    enum ica_status status = ica_photos_list_aside(moves.collections, collection, &aside, err);
+    status = status ? status : client->ops->undo(client, collection->id, redoes, err);
+    status = status ? status : ica_photos_return(&moves, collection, &aside, true, err);
+    free(aside.items);
+    if (status || moves.n_photos == 0) {
+        return status;
+    }
+    if (!command->settings->quiet) {
+        ica_complain("moved %zu photo%s back to %s", moves.n_photos, ica_plural(moves.n_photos),
+                     collection->folder);
+    }
+    return ica_collection_refresh(command, collection->id, ICA_UPDATE_USUAL, err);
 }

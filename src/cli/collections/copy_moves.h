@@ -27,4 +27,9 @@ enum ica_status ica_moves_end(const struct ica_collection_command *command,
 enum ica_status ica_moves_undo(const struct ica_collection_command *command,
                                struct ica_error *err) ICA_MUST_CHECK;
 
+/* Undo or redo, and move back the files of the photos that are then no longer set aside. A file
+ * that cannot return is named on stderr, and is no failure. */
+enum ica_status ica_undo_with_files(const struct ica_collection_command *command, bool redoes,
+                                    struct ica_error *err) ICA_MUST_CHECK;
+
 #endif

@@ -19,6 +19,7 @@
 #include "exports/copy_inspection.h"
 #include "exports/copy_names.h"
 #include "exports/moves/absent_disk.h"
+#include "exports/moves/known_folders.h"
 #include "exports/moves/move_undo.h"
 #include "exports/moves/staying_files.h"
 #include "support/files/folders.h"
@@ -340,6 +341,7 @@ enum ica_status ica_photos_move_out(struct ica_photo_moves *moves,
     }
     if (!status && n > 0) {
         ica_disk_remember(moves->folder, ICA_DISK_MOVE_TARGET);
+        ica_known_target_set(moves->snapshot->collection.id, moves->folder, ICA_TARGET_IN_USE);
         status = find_files(&mover, err);
     }
     for (size_t i = 0; i < n && order && !status; i++) {
@@ -384,9 +386,8 @@ enum ica_status ica_photos_move_aside(struct ica_photo_moves *moves, struct ica_
 
 /* ---- Moving photos back ---------------------------------------------------------------------- */
 
-static bool belongs_to(const struct ica_move *move, const void *context)
+static bool belongs_to(const struct ica_move *move, const struct ica_collection *collection)
 {
-    const struct ica_collection *collection = context;
     return strcmp(move->collection, collection->id) == 0 ||
            strcmp(move->folder, collection->folder) == 0;
 }
@@ -415,9 +416,34 @@ static enum ica_status check_origins(const struct ica_photo_moves *moves,
     return status;
 }
 
-enum ica_status ica_photos_move_back(struct ica_photo_moves *moves, struct ica_error *err)
+struct choice {
+    const struct ica_collection *collection;
+    bool (*is_wanted)(const struct ica_move *move, void *context); /* NULL: all are */
+    void *context;
+};
+
+static bool is_chosen(const struct ica_move *move, const void *context)
 {
-    const char *home = moves->snapshot->collection.folder;
+    const struct choice *choice = context;
+    return belongs_to(move, choice->collection) &&
+           (!choice->is_wanted || choice->is_wanted(move, choice->context));
+}
+
+static bool has_any_move(const struct ica_move_journal *journal,
+                         const struct ica_collection *collection)
+{
+    size_t i = 0;
+    while (i < journal->n_moves && !belongs_to(&journal->moves[i], collection)) {
+        i++;
+    }
+    return i < journal->n_moves;
+}
+
+/* `when_empty` is what the folder becomes if none of the collection's photos is left in it. */
+static enum ica_status move_back(struct ica_photo_moves *moves, const struct choice *choice,
+                                 enum ica_target_state when_empty, struct ica_error *err)
+{
+    const char *home = choice->collection->folder;
     enum ica_status status = check_has_folder(moves, err);
     if (status) {
         return status;
@@ -430,13 +456,36 @@ enum ica_status ica_photos_move_back(struct ica_photo_moves *moves, struct ica_e
     status = status == ICA_ENOTFOUND ? refuse_unknown(moves, err) : status;
     status = status ? status : check_origins(moves, &journal, err);
     if (!status) {
-        const struct ica_undo_order order = {belongs_to, &moves->snapshot->collection, home};
+        const struct ica_undo_order order = {is_chosen, choice, home};
         status = ica_moves_undo_chosen(moves, &journal, &order, err);
         enum ica_status saved = ica_move_journal_save(&journal, moves->folder, status ? NULL : err);
         status = status ? status : saved;
     }
+    if (!status && !has_any_move(&journal, choice->collection)) {
+        ica_known_target_set(choice->collection->id, moves->folder, when_empty);
+    }
     ica_move_journal_close(&journal);
     return status;
+}
+
+enum ica_status ica_photos_move_back(struct ica_photo_moves *moves, struct ica_error *err)
+{
+    const struct choice all = {.collection = &moves->snapshot->collection};
+    if (ica_known_target_find(all.collection->id, moves->folder) == ICA_TARGET_EMPTIED &&
+        ica_photos_count_moved(all.collection, moves->folder) == 0) {
+        ica_known_target_set(all.collection->id, moves->folder, ICA_TARGET_UNKNOWN);
+        return ICA_OK;
+    }
+    return move_back(moves, &all, ICA_TARGET_UNKNOWN, err);
+}
+
+enum ica_status ica_photos_move_some_back(struct ica_photo_moves *moves,
+                                          bool (*is_wanted)(const struct ica_move *move,
+                                                            void *context),
+                                          void *context, struct ica_error *err)
+{
+    const struct choice some = {&moves->snapshot->collection, is_wanted, context};
+    return move_back(moves, &some, ICA_TARGET_EMPTIED, err);
 }
 
 size_t ica_photos_count_moved(const struct ica_collection *collection, const char *folder)

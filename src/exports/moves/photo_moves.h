@@ -5,6 +5,7 @@
 #define ICA_EXPORTS_MOVES_PHOTO_MOVES_H
 
 #include "application/collections/collections.h"
+#include "exports/moves/move_journal.h"
 #include "exports/moves/shot_moves.h"
 
 /* Indices of a snapshot's images. */
@@ -19,7 +20,7 @@ enum ica_status ica_target_check(const struct ica_collections *collections,
                                  const struct ica_collection *collection, const char *target,
                                  struct ica_error *err) ICA_MUST_CHECK;
 
-/* The next three fail only if no further file can be moved either: ICA_EINVALID (the collection has
+/* The next four fail only if no further file can be moved either: ICA_EINVALID (the collection has
  * no folder, or ica_target_check() fails), ICA_ENOTFOUND (a disk is absent), ICA_ECANCELLED, and
  * the errors of the journal. */
 
@@ -33,9 +34,16 @@ enum ica_status ica_photos_move_out(struct ica_photo_moves *moves,
 enum ica_status ica_photos_move_aside(struct ica_photo_moves *moves,
                                       struct ica_error *err) ICA_MUST_CHECK;
 
-/* Undo all moves of the collection that the folder's journal has; ICA_ENOTFOUND if it has none. */
+/* Undo all moves of the collection that the folder's journal has; ICA_ENOTFOUND if it has none,
+ * unless the undo of a decision has brought them back. */
 enum ica_status ica_photos_move_back(struct ica_photo_moves *moves,
                                      struct ica_error *err) ICA_MUST_CHECK;
+
+/* Undo only those of its moves for which `is_wanted` is true, which may be asked repeatedly. */
+enum ica_status ica_photos_move_some_back(struct ica_photo_moves *moves,
+                                          bool (*is_wanted)(const struct ica_move *move,
+                                                            void *context),
+                                          void *context, struct ica_error *err) ICA_MUST_CHECK;
 
 /* How many photos of the collection were moved to `folder` and are still there. */
 size_t ica_photos_count_moved(const struct ica_collection *collection, const char *folder);

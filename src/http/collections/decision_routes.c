@@ -9,6 +9,7 @@
 #include "domain/description/description.h"
 #include "http/collections/collection_json.h"
 #include "http/collections/collection_request.h"
+#include "http/collections/move_routes.h"
 #include "http/replies/json_reply.h"
 #include "http/request/body_members.h"
 #include "http/request/validators.h"
@@ -267,20 +268,23 @@ static json_t *follow(struct ica_collections *collections, const char *id, struc
     return list;
 }
 
-/* Takes `followers`, which may be NULL. */
+/* Takes `followers` and `files`, which may be NULL. */
 static enum MHD_Result reply_revision(struct ica_http_request *request, const char *id,
-                                      int64_t group, bool is_album, json_t *followers)
+                                      int64_t group, bool is_album, json_t *followers,
+                                      json_t *files)
 {
     struct ica_collection collection;
     struct ica_error error = {0};
     if (ica_collection_read(ica_http_stores(request)->store, id, &collection, &error)) {
         json_decref(followers);
+        json_decref(files);
         return ica_http_reply_collection_failure(request, &error);
     }
     (void)ica_http_is_known(request, (uint64_t)collection.revision);
-    json_t *json = json_pack("{s:I, s:o, s:o*, s:o*}", "revision", (json_int_t)collection.revision,
-                             "group", is_album ? json_null() : ica_json_id(group), "album",
-                             is_album ? json_integer(group) : NULL, "followers", followers);
+    json_t *json =
+        json_pack("{s:I, s:o, s:o*, s:o*, s:o*}", "revision", (json_int_t)collection.revision,
+                  "group", is_album ? json_null() : ica_json_id(group), "album",
+                  is_album ? json_integer(group) : NULL, "followers", followers, "files", files);
     return ica_http_reply_value(request, json);
 }
 
@@ -332,7 +336,7 @@ enum MHD_Result ica_http_decide_reply(struct ica_http_request *request)
     return !may     ? ica_http_reply_problem(request)
            : status ? ica_http_reply_collection_failure(request, &error)
                     : reply_revision(request, ica_http_path_part(&request->parts, "id"), group,
-                                     ica_decision_is_about_album(body.edit.kind), followers);
+                                     ica_decision_is_about_album(body.edit.kind), followers, NULL);
 }
 
 /* ---- POST /v1/collections/{id}/undo, .../redo ------------------------------------------------ */
@@ -348,20 +352,26 @@ static enum MHD_Result undo_or_redo(struct ica_http_request *request, bool redoe
     }
     struct ica_group_counts before = {0};
     ica_group_counts_load(&before, collections, collection.id);
-    enum ica_status status =
-        ica_collections_undo(collections, collection.id, collection.revision, undo, &error);
+    struct ica_number_list aside = {0};
+    json_t *files = NULL;
+    enum ica_status status = ica_photos_list_aside(collections, &collection, &aside, &error);
+    status = status ? status
+                    : ica_collections_undo(collections, collection.id, collection.revision, undo,
+                                           &error);
     if (!status) {
+        status = ica_http_return_files(request, &collection, &aside, &files, &error);
         json_decref(
             follow(collections, collection.id, &(struct body){.edit.grouping = ICA_ALL_GROUPINGS}));
         name_changed_groups(&request->service->config, collection.id, &before);
     }
     ica_group_counts_clear(&before);
+    free(aside.items);
     if (status == ICA_EWITHHELD) {
         return ica_http_reply_refusal(request, MHD_HTTP_FORBIDDEN, error.text);
     }
     return status ? ica_http_reply_collection_failure(request, &error)
                   : reply_revision(request, ica_http_path_part(&request->parts, "id"),
-                                   ICA_NO_CLUSTER, false, NULL);
+                                   ICA_NO_CLUSTER, false, NULL, files);
 }
 
 enum MHD_Result ica_http_undo_reply(struct ica_http_request *request)

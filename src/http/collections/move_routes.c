@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* /v1/collections/{id}/clean-up/moves: moves the set-aside photos to a folder of the server or to
  * its desktop's bin, and back. */
+#include "http/collections/move_routes.h"
+
 #include <string.h>
 
 #include "exports/moves/desktop_bin.h"
@@ -87,6 +89,20 @@ static enum ica_status move(struct ica_photo_moves *moves, const struct order *o
     return status;
 }
 
+/* Queue an update if files have moved, and make the outcome, which takes the list of failures. */
+static json_t *finish(struct ica_http_request *request, const char *id,
+                      const struct ica_photo_moves *moves)
+{
+    /* The files have moved even if this fails; the next scan of the folder then notices. */
+    struct ica_job job;
+    struct ica_error ignored = {0};
+    bool updates = moves->n_photos > 0 && !ica_jobs_request(request->service->config.jobs, id,
+                                                            ICA_UPDATE_USUAL, &job, &ignored);
+    return json_pack("{s:I, s:I, s:o, s:s?}", "photos", (json_int_t)moves->n_photos, "failed",
+                     (json_int_t)moves->n_failed, "failures", moves->context, "job",
+                     updates ? job.id : NULL);
+}
+
 enum MHD_Result ica_http_move_reply(struct ica_http_request *request)
 {
     struct order order = {0};
@@ -96,33 +112,41 @@ enum MHD_Result ica_http_move_reply(struct ica_http_request *request)
         return ica_http_reply_problem(request);
     }
     const struct ica_monitor monitor = ica_http_client_monitor(request);
-    json_t *failures = json_array();
     struct ica_photo_moves moves = {
         .collections = request->service->config.collections,
         .snapshot = snapshot,
         .monitor = &monitor,
         .report = list_failure,
-        .context = failures,
+        .context = json_array(),
     };
     struct ica_desktop_bin bin;
     struct ica_error error = {0};
     enum ica_status status = move(&moves, &order, &bin, &error);
-
-    /* The files have moved even if this fails; the next scan of the folder then notices. */
-    struct ica_job job;
-    struct ica_error ignored = {0};
-    bool updates = moves.n_photos > 0 &&
-                   !ica_jobs_request(request->service->config.jobs, snapshot->collection.id,
-                                     ICA_UPDATE_USUAL, &job, &ignored);
-    if (status) {
-        json_decref(failures);
-        if (status == ICA_ENOMEM || status == ICA_ECANCELLED) {
-            return ica_http_reply_failure(request, &error);
-        }
-        return ica_http_reply_refusal(request, MHD_HTTP_CONFLICT, error.text);
+    json_t *outcome = finish(request, snapshot->collection.id, &moves);
+    if (!status) {
+        return ica_http_reply_value(request, outcome);
     }
-    return ica_http_reply_value(request, json_pack("{s:I, s:I, s:o, s:s?}", "photos",
-                                                   (json_int_t)moves.n_photos, "failed",
-                                                   (json_int_t)moves.n_failed, "failures", failures,
-                                                   "job", updates ? job.id : NULL));
+    json_decref(outcome);
+    return status == ICA_ENOMEM || status == ICA_ECANCELLED
+               ? ica_http_reply_failure(request, &error)
+               : ica_http_reply_refusal(request, MHD_HTTP_CONFLICT, error.text);
+}
+
+/* Without a monitor, since an undo that has begun is finished even if its client has gone. */
+enum ica_status ica_http_return_files(struct ica_http_request *request,
+                                      const struct ica_collection *collection,
+                                      const struct ica_number_list *aside_before, json_t **out,
+                                      struct ica_error *err)
+{
+    struct ica_photo_moves moves = {.collections = request->service->config.collections,
+                                    .report = list_failure,
+                                    .context = json_array()};
+    enum ica_status status = ica_photos_return(&moves, collection, aside_before,
+                                               request->caller.rights == ICA_RIGHTS_ADMIN, err);
+    *out = finish(request, collection->id, &moves);
+    if (status || moves.n_photos + moves.n_failed == 0) {
+        json_decref(*out);
+        *out = NULL;
+    }
+    return status;
 }

@@ -48,7 +48,7 @@ import { ApiError, info, problem } from "./client.js";
  *   continues?: boolean, last_image?: number, witnesses?: number[], group_size?: number}} Decision
  * @typedef {{id: number, kind: string, group: number|null, images: number[], text: string|null,
  *   instead?: number[], album?: number, undone: boolean, redoable: boolean, holds: boolean, continues: boolean}} MadeDecision
- * @typedef {{revision: Revision, group: number|null, followers?: {image: number}[]}} Decided
+ * @typedef {{revision: Revision, group: number|null, followers?: {image: number}[], files?: MoveOutcome}} Decided
  * @typedef {{file: Blob, name: string, sidecar?: {file: Blob, path: string}}} NamedFile an image, and its
  *   XMP file
  * @typedef {(done: number, total: number) => void} OnProgress

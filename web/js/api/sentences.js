@@ -14,6 +14,7 @@ export const SENTENCES = {
   likeHidden: ["Hid {count} new photo{_} that may be copied or edited from a hidden photo: {name}. Check under"],
   private: ["Hid {count} photo{_}that Google Takeout marks as locked"],
   outside: ["Left out {count} file{_} that links lead to outside the folder"],
+  removed: ["Removed {count} image{_} that the folder no longer has"],
   unreadable: ["{count} image{_} cannot be read. {_}"],
   noneRead: ["None of the {count} files could be read. The first is {name}: "],
   needsMemory: ["needs about {needed} MB of memory, and the limit is {limit} MB"],
@@ -21,7 +22,6 @@ export const SENTENCES = {
   // What the user typed or chose
   nameLength: ["must be {_}a string of 1 to", "A name must have 1 to", "needs a name of 1 to",
     "The text must be UTF-8 of at most"],
-  albumTaken: ['An album is already called "{name}".'],
   noNames: ["needs at least one name", "The new class needs a name"],
   manyNames: ['takes up to {limit} names of up to {_} bytes; "{name}" is beyond that',
     'There can be {limit} classes with names of up to {_} bytes; "{name}" is beyond that'],
@@ -57,6 +57,7 @@ export const SENTENCES = {
   largeFile: ["The file is larger than", "The image is {_} pixels; the limit is", "Decoding the image would take",
     "The video is longer than"],
   // Why a file was not moved
+  lost: ["It was deleted, or is in a place that is not known"],
   keeper: ["is kept in its place", "was kept in its place"],
   inAlbum: ["It is in the album", "It was put in an album"],
   fileChanged: ["after it was set aside", "has changed since it was", "has changed since the last update",

@@ -36,7 +36,8 @@ class CollectionEvent extends Event {
 
 /**
  * Events: "change" (groups), "images" (details loaded), "job" and "background" (progress), "trouble"
- * (an edit failed; `detail` is the error), "choice" (the user has asked for another grouping), "grouping" (another one is shown).
+ * (an edit failed; `detail` is the error), "stranded" (an undo left files away; `detail` is the outcome),
+ * "choice" (the user has asked for another grouping), "grouping" (another one is shown).
  */
 export class KeptCollection extends KeptContents {
   /** @type {api.Job|null} the current or last job */
@@ -253,9 +254,19 @@ export class KeptCollection extends KeptContents {
         .filter(({ id, undone }) => this.#lastEdit?.decisions.includes(id) && undone === next?.undone);
       let revision = first;
       for (let left = next && own.includes(next) ? own.length : 1; left > 0; left--) {
-        ({ revision } = await this.#send((now) => api[direction](this.id, now), revision, () => this.#lastDecisions));
+        const made = await this.#send((now) => api[direction](this.id, now), revision, () => this.#lastDecisions);
+        revision = made.revision;
+        if (this.#noteStranded(made)) {
+          return () => "decided"; // It is not all undone, so no message may say that it is.
+        }
       }
+      return null;
     });
+  }
+
+  /** Tell of files that an undo could not move back. @param {api.Decided} made @returns {boolean} whether there are any */
+  #noteStranded({ files }) {
+    return Boolean(files?.failed) && this.dispatchEvent(new CustomEvent("stranded", { detail: files }));
   }
 
   /**
@@ -317,7 +328,7 @@ export class KeptCollection extends KeptContents {
    * Queue a change, then reload the groups.
    * @param {string} kind
    * @param {(revision: api.Revision) => Promise<any>} act may return a callback to run after the
-   *   reload
+   *   reload, which may return another kind
    * @param {{rejects?: boolean}} [how] rejects: the caller tells of a failure, in place of the event "trouble"
    */
   #change(kind, act, { rejects = false } = {}) {
@@ -327,8 +338,7 @@ export class KeptCollection extends KeptContents {
         const then = await act(this.#isPaused ? (await api.collection(this.id)).revision : this.revision);
         await this.#read(this.grouping.id, this.state.boxes);
         this.justHidden = new Set([...this.state.hidden].filter((id) => !hidden.has(id)));
-        typeof then === "function" && then();
-        this.dispatchEvent(new CollectionEvent(kind));
+        this.dispatchEvent(new CollectionEvent((typeof then === "function" && then()) || kind));
         if (REGROUPING.includes(kind)) {
           this.check().catch(() => {}); // a job may bring better names, or sort categories again
         }
@@ -610,7 +620,7 @@ export class KeptCollection extends KeptContents {
   }
 
   /**
-   * Regroup all images for everybody, keeping the user's decisions.
+   * Regroup all images for everybody, keeping the user's decisions. Rejects if the server refuses the settings.
    * @param {Record<string, string>} settings the complete settings
    * @param {api.Job|null} [replaced] a job to cancel
    */
@@ -627,6 +637,9 @@ export class KeptCollection extends KeptContents {
       await (replaced && replaced.id !== job.id && api.cancelJob(replaced.id));
       await this.follow(job, "level");
     } catch (error) {
+      if (error instanceof ApiError && error.code === "refused") {
+        throw error;
+      }
       this.#reportError(error);
     }
   }
@@ -743,7 +756,9 @@ export class KeptCollection extends KeptContents {
       if (lastDone(await api.decisions(this.id))?.id !== (decision || this.#viewDecision)) {
         throw new ApiError("changed");
       }
-      return api.undo(this.id, revision);
+      const made = await api.undo(this.id, revision);
+      this.#noteStranded(made);
+      return made;
     });
   }
 

@@ -15,7 +15,7 @@ import { addressValues, keptPlace, noteInAddress } from "../route.js";
 import { listenForKeys } from "../shortcuts.js";
 import { undoText } from "../undo-bar.js";
 import { askAcceptAll } from "./accept-dialog.js";
-import { findPlaces, showFailures, showFreeSpace } from "./free-space-dialog.js";
+import { findPlaces, reportUnmoved, showFreeSpace } from "./free-space-dialog.js";
 import { ItemPanel } from "./item-panel.js";
 import { keyCap } from "./shot-cards.js";
 
@@ -351,7 +351,7 @@ export class CleanUpView extends CollectionView {
     this.tell(plural(`cleanUp.${words}`, outcome.photos, { folder: order.place }), order.back || !outcome.photos ? {}
       : { label: t("cleanUp.moveBack"), act: () => this.attempt(() => this.#move({ ...order, back: true })) });
     if (outcome.failed > 0) {
-      showFailures(outcome);
+      reportUnmoved(outcome, "cleanUp.notMoved");
     }
   }
 

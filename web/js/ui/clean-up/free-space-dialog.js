@@ -7,6 +7,7 @@ import { keep, kept } from "../../insight/kept.js";
 import { browseFolders } from "../collection/folder-browser.js";
 import { button, element } from "../element.js";
 import { icon } from "../icons.js";
+import { showFailure } from "../notice-list.js";
 import { openSheet } from "../sheet.js";
 
 /**
@@ -31,10 +32,13 @@ export async function findPlaces({ client, collection: { id, folder }, whole }) 
   return { ...await client.movedPhotos(id, last || undefined), folder: last };
 }
 
-/** List the files that a move left in place. @param {import("../../api/collections.js").MoveOutcome} outcome */
-export function showFailures({ failed, failures }) {
-  openSheet(plural("cleanUp.notMoved", failed), failures.map(({ path, reason }) =>
-    element("p", {}, element("b", {}, path), " ", fileReason(reason, "notMoved"))), { className: "clean-up-sheet" });
+/**
+ * Tell of the files that a move left in place.
+ * @param {import("../../api/collections.js").MoveOutcome} outcome @param {string} words the key of a text that counts them
+ */
+export function reportUnmoved({ failed, failures }, words) {
+  const lines = () => failures.map(({ path, reason }) => `${path}: ${fileReason(reason, "notMoved")}`);
+  showFailure(() => ({ text: `${plural(words, failed)} ${lines()[0]}`, list: failed > 1 ? lines : undefined }));
 }
 
 /**

@@ -9,6 +9,7 @@ import { sortOut } from "../../images/files.js";
 import { reasonOf } from "../../reason.js";
 import { keep, kept, LAST_COLLECTION } from "../../insight/kept.js";
 import { isRunning } from "../../insight/refinement.js";
+import { reportUnmoved } from "../clean-up/free-space-dialog.js";
 import { hasFailure, reportFailure } from "../notice-list.js";
 import { useName } from "../sheet.js";
 import { askForget, askNewFolder, askOptions, askSharing, askTextReading } from "./collection-dialogs.js";
@@ -189,6 +190,7 @@ export class CollectionPage extends HTMLElement {
     collection.addEventListener("level", () => this.#drawWork(), { signal });
     collection.addEventListener("trouble", (event) => this.#showError(/** @type {CustomEvent} */ (event).detail,
       collection.job?.state === "failed" && !collection.isReadOnly ? () => this.#update() : undefined), { signal });
+    collection.addEventListener("stranded", (event) => reportUnmoved(/** @type {CustomEvent} */ (event).detail, "cleanUp.notBack"), { signal });
     let timer = 0;
     addEventListener("scroll", () => {
       clearTimeout(timer);
@@ -311,7 +313,7 @@ export class CollectionPage extends HTMLElement {
       edit(isOwner, "kept.forgetMenu", () => this.#forget())]),
     settingsSection(t("settings.grouping"), [text !== "" && element("p", { className: "reason", lang }, text),
       edit(!hasClasses, "kept.options", () => this.#try(askOptions)),
-      edit(grouping.settings.embeddings, "kept.regroupDefault", () => groupByDefaultModel(collection)),
+      edit(grouping.settings.embeddings, "kept.regroupDefault", () => this.#try(groupByDefaultModel)),
       setting(t("compare.title"), () => location.assign(`#${address}/compare`)), siglipOffer()])];
   }
 
@@ -356,7 +358,7 @@ export class CollectionPage extends HTMLElement {
       && Number(collection.job?.total) > MANY_IMAGES) {
       this.#notices.show("quicker", () => ({ tone: "info", text: t("work.catchesUp"), actions: [{ label: t("work.quicker"), run: () => {
         this.#isHurried = true;
-        collection.regroup({ ...collection.grouping.settings, effort: "normal" }, collection.job);
+        this.#try(() => collection.regroup({ ...collection.grouping.settings, effort: "normal" }, collection.job));
       } }] }));
     } else {
       this.#notices.remove("quicker");

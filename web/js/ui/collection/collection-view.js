@@ -268,7 +268,11 @@ export class CollectionView extends HTMLElement {
   /** Undo the last decision and reload. @param {number} [decision] its id, if known */
   undo(decision) {
     return this.attempt(async () => {
-      this.#hasChanged(await this.whole.undoForView(decision));
+      const made = await this.whole.undoForView(decision);
+      if (made.files?.job) { // The files that have returned join the collection again.
+        await api.waitForJob(await api.job(made.files.job));
+      }
+      this.#hasChanged(made);
       await this.reload();
     });
   }
