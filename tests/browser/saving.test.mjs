@@ -128,10 +128,14 @@ pageTest("a name that no group has at the slider's stop is saved too", url, ONE_
 pageTest("files that cannot be stored are named, and a retry makes no second collection", url,
   { ...ONE_WIDTH, tolerate: /ERR_FAILED/ }, async (page) => {
     const client = new Client(page);
-    const photos = samples(1).slice(0, 3);
-    const { limits } = await get("info");
-    await client.cluster([...photos, scratch.file("twin.jpg", readFileSync(photos[0])),
-      scratch.file("huge.jpg", Buffer.concat([readFileSync(samples(2).at(-1)), Buffer.alloc(limits.max_file_bytes)]))]);
+    const [first, second, ...photos] = samples(1).slice(0, 5);
+    const info = await get("info");
+    const limit = info.limits.max_file_bytes;
+    const padded = (name, path, size) => scratch.file(name, Buffer.concat([readFileSync(path)], size));
+    // The page believes in a higher limit, so that it is the server that refuses large.jpg.
+    await page.route("**/v1/info", (route) => route.fulfill({ json: { ...info, limits: { ...info.limits, max_file_bytes: limit + 1 } } }));
+    await page.reload();
+    await client.cluster([...photos, padded("large.jpg", first, limit + 1), padded("huge.jpg", second, limit + 2)]);
     const count = async () => (await get("collections")).collections.length;
     const before = await count();
     await client.button("kept.keepThis").click();
@@ -148,6 +152,6 @@ pageTest("files that cannot be stored are named, and a retry makes no second col
     await page.unroute("**/v1/collections");
     await dialog.getByLabel(t("kept.name")).fill("Second try");
     await client.button("kept.keep").click();
-    await page.locator(".failures").getByText("twin.jpg").waitFor();
+    await page.locator(".failures").getByText(/large\.jpg: .*large/).waitFor();
     assert.equal(await count(), before + 1);
   });

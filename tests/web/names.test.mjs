@@ -50,7 +50,9 @@ test("a merged group is described from all its parts, once; undo brings the old 
   const before = titlesOf(collection);
   const [a, b] = collection.clusters;
   const key = collection.merge([a.key, b.key]);
+  const [exported, document] = [collection.snapshot(), collection.toDocument()];
   const [[sample], ...more] = await named(collection, () => ["both"]);
+  assert.deepEqual(exported.toDocument(), document, "an export that has begun keeps its names");
   assert.ok([a, b].every(({ ids }) => sample.some((id) => ids.includes(id))) && more.length === 0);
   assert.equal(collection.cluster(key).title, "Both");
   collection.undo();

@@ -40,6 +40,7 @@ export class Collection extends EventTarget {
   #cutter;
   #texts;
   #level;
+  #options;
   #skipped;
   #found; // by level
   #replayed = null; // {decisions, state}: the last replay, and the log's decisions at the time
@@ -62,6 +63,7 @@ export class Collection extends EventTarget {
     this.scope = criterionOf(options);
     /** Whether the groups are categories, which keep their names whichever images they have. */
     this.byCategory = isByCategory(options);
+    this.#options = options;
     this.#skipped = skipped;
     this.#read(document);
     this.#level = this.#cutter.chosenIndex;
@@ -538,6 +540,14 @@ export class Collection extends EventTarget {
     act();
     this.#replayed = null;
     this.dispatchEvent(new CollectionEvent("names"));
+  }
+
+  /** A copy that later edits and descriptions do not reach, so that an export is what its dialog showed. */
+  snapshot() {
+    const copy = new Collection(this.answer, { log: this.log.without(new Set()), options: this.#options, skipped: this.#skipped });
+    copy.texts = structuredClone(this.texts);
+    copy.setLevel(this.#level);
+    return copy;
   }
 
   /** @returns {object} the result with the edits in it, in the form of the server's */

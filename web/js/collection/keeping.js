@@ -17,7 +17,7 @@ const UNFINISHED = "unfinished-collection"; // in sessionStorage
  * @typedef {import("./last-result.js").Run} Run
  * @typedef {import("./decision-log.js").Decision} Decision
  * @typedef {{id: string, path: string, file: File, companions?: {file: File, path: string}[]}} Photo
- * @typedef {{path: string, reason?: string, copyOf?: string}} LeftOut `reason` is in the server's words
+ * @typedef {{path: string, reason: string}} LeftOut `reason` is in the server's words
  * @typedef {{onProgress: (state: {stage: string, done: number, total: number}) => void, signal: AbortSignal}} Watch
  *   progress is "sending" in bytes, then the server's stages in images
  * @typedef {{grouping: number, stop?: string, groups: Map<string, number>}} Stored a grouping, where its slider
@@ -68,15 +68,14 @@ async function storePhotos(id, photos, watch) {
   await finishJob(sent.job, watch);
   const refused = new Map(sent.errors.map(({ name, reason }) => [name, reason]));
   const problems = new Map((await api.allImages(id, { problem: true }, watch)).map((image) => [image.id, image.problem]));
-  const [numbers, firsts, leftOut] = [new Map(), new Map(), /** @type {LeftOut[]} */ ([])];
+  const [numbers, leftOut] = [new Map(), /** @type {LeftOut[]} */ ([])];
   let next = 0;
   for (const { id: name, path } of photos) {
     const number = refused.has(name) ? 0 : sent.images[next++];
     const reason = refused.get(name) ?? problems.get(number);
-    if (reason || firsts.has(number)) { // Identical files are stored once.
-      leftOut.push(reason ? { path, reason } : { path, copyOf: firsts.get(number) });
+    if (reason) {
+      leftOut.push({ path, reason });
     } else {
-      firsts.set(number, path);
       numbers.set(name, number);
     }
   }

@@ -304,7 +304,8 @@ class ExportDialog {
   /** @param {string} kind */
   #run(kind) {
     this.#dialog.close();
-    this.#progress.run({ ...this.#request, kind }, this.#collection, this.#images, { ...this.#naming, promised: this.#contents.ids,
+    const collection = this.#collection.snapshot?.() ?? this.#collection;
+    this.#progress.run({ ...this.#request, kind }, collection, this.#images, { ...this.#naming, promised: this.#contents.ids,
       title: this.#name.value.trim() || (GALLERY_KINDS.includes(kind) ? t("export.untitled") : undefined),
       showsNames: this.#showsNames.checked });
   }

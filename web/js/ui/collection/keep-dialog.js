@@ -24,7 +24,7 @@ function suggestedName(images) {
 
 /** Name the photos that the dialog promised and the collection lacks. @param {Kept["leftOut"]} leftOut */
 export function tellLeftOut(leftOut) {
-  const lines = () => leftOut.map(({ path, reason = "", copyOf }) => `${path}: ${copyOf ? t("kept.copyOf", { name: copyOf }) : fileReason(reason)}`);
+  const lines = () => leftOut.map(({ path, reason }) => `${path}: ${fileReason(reason)}`);
   if (leftOut.length > 0) {
     showFailure(() => ({ text: plural("kept.leftOut", leftOut.length, { file: lines()[0] }), list: leftOut.length > 1 ? lines : undefined }));
   }
