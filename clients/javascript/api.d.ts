@@ -229,6 +229,8 @@ export interface components {
             revision: number;
             /** @description With `covers`: the cover image numbers of the first groups. */
             covers?: number[];
+            /** @description With `covers`: the number of images that are neither hidden nor set aside. */
+            shown_images?: number;
             role?: components["schemas"]["Role"];
             /** @description In the list of collections. The key that owns it; null if it was created without one. */
             owner?: components["schemas"]["KeyRole"] | null;
@@ -2074,6 +2076,11 @@ export interface components {
             near?: string;
             /** @description Only these images, up to 100 numbers: `12,15`. */
             images?: string;
+            /**
+             * @description With `images`: also list all other images that have the same bytes.
+             * @default false
+             */
+            identical?: boolean;
             /** @description Only images with one of these quality flags: `blurred,dark`, or `any`. */
             flag?: string;
             /**
@@ -2546,6 +2553,11 @@ export interface components {
              * @default false
              */
             drop_duplicates?: boolean;
+            /**
+             * @description Also omit the copies, edits and RAW files of hidden images, and name none of all these among the changes.
+             * @default false
+             */
+            drop_hidden?: boolean;
         };
         ReviewQuery: {
             /**

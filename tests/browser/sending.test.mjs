@@ -23,7 +23,7 @@ if (!has("ffmpeg")) {
 
 const BANK = "Screenshots/Screenshot_20210101-120000.png";
 const [PLATE, GONE, PRIVATE, WIDE] = [1, 2, 3, 4].map((hour) => `Trip/IMG_20250712_1${hour}0000.jpg`);
-const COPY = PRIVATE.replace("Trip", "Best");
+const [COPY, SAME] = ["Best", "Backup"].map((folder) => PRIVATE.replace("Trip", folder));
 const photos = new Scratch();
 const scratch = new Scratch();
 const STORE = ["--collections", join(scratch.path, "store")];
@@ -39,7 +39,7 @@ function draw(name, sample, size) {
 
 before(async () => {
   [[BANK, "candle-1", "390x800"], [PLATE, "mug-1", "640x480"], [GONE, "clock-1", "600x400"], [PRIVATE, "balloon-1", "500x400"],
-    [COPY, "balloon-1", "500x400"], [WIDE, "balloon-3", "3000x400"]].forEach((file) => draw(...file));
+    [COPY, "balloon-1", "250x200"], [SAME, "balloon-1", "500x400"], [WIDE, "balloon-3", "3000x400"]].forEach((file) => draw(...file));
   const run = (...words) => execFileSync(process.env.ICA_TEST_PROGRAM, ["collections", ...words, "--quiet", ...STORE]);
   run("add", photos.path, "--name", "Roll", "--strategy", "events");
   run("albums", "Roll", "add", "Gift", WIDE, PLATE);
@@ -73,9 +73,10 @@ pageTest("only what is meant to be sent", () => `${server.url}#/c/${id}`, { widt
     assert.deepEqual(await sizes(), ["3000/400", "500/400", "600/400", "640/480"]);
   });
 
-  await context.test("hiding offers to hide the copy, which otherwise starts unticked", async () => {
+  await context.test("hiding takes the identical copy along, and offers to hide the smaller one, which otherwise starts unticked", async () => {
     await hide();
     await offer.waitFor();
+    await page.getByRole("link", { name: SAME }).waitFor({ state: "detached" });
     await assertFits(page, "the offer");
     await offer.click();
     await page.getByRole("link", { name: COPY }).waitFor({ state: "detached" });

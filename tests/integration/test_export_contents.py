@@ -108,6 +108,23 @@ class ExportContents(CollectionTest):
         (self.photos / "day/private.jpg").unlink()
         self.assertEqual(self.export(EXPORTS[0])[0], [2])
 
+    def test_the_api_tells_hidden_photos_and_their_copies_apart(self):
+        private = marked("mug-1", 1)
+        self.start({"private.jpg": private, "copy.jpg": private, "other.jpg": marked("clock-1", 2)}, hidden=["private.jpg"])
+        with self.serve() as server:
+            server.wait()
+
+            def listed(query):
+                return sorted((image.get("name") or image["path"])[4:-4] for image in server.get(f"{self.url}/{query}")["images"])
+
+            self.assertEqual(listed(f"images?images={self.ids['copy.jpg']}&identical=true"), ["copy", "private"])
+            self.assertEqual(listed("images?album=1"), ["copy", "other"])
+            self.assertEqual(listed("images?album=1&hidden=true"), ["copy", "other", "private"])
+            self.assertEqual([listed("dataset"), listed("dataset?rows=changes")], [["copy", "other"], ["private"]])
+            self.assertEqual([listed("dataset?drop_hidden=true"), listed("dataset?drop_hidden=true&rows=changes")], [["other"], []])
+            [collection] = server.get("/v1/collections?covers=1")["collections"]
+            self.assertEqual((collection["images"], collection["shown_images"]), (3, 2))
+
     def test_every_export_warns_of_a_hidden_photos_copies(self):
         private = marked("mug-1", 1)
         self.start({"private.jpg": private, "copy.jpg": private, "other.jpg": marked("clock-1", 2)}, hidden=["private.jpg"])

@@ -377,6 +377,9 @@ static bool sample_is_relabelled(const struct ica_sample *sample)
 
 bool ica_sample_is_selected(const struct ica_sample *sample, const struct ica_dataset_query *query)
 {
+    if (query->drops_hidden && sample->omission == ICA_OMIT_HIDDEN) {
+        return false;
+    }
     if (query->split && *query->split && strcmp(query->split, sample->split) != 0) {
         return false;
     }

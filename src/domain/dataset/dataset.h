@@ -68,7 +68,7 @@ struct ica_dataset_query {
     int64_t grouping;  /* the id of one whose groups are the labels; 0: the corrected folders are */
     bool drops_leaks;
     bool drops_duplicates;
-    bool drops_hidden_twins; /* the other files of hidden photos' shots count as hidden */
+    bool drops_hidden; /* nothing lists hidden images, or the other files of their shots */
 };
 
 /* The one rule for the names of classes. Control characters, such as the end of a line from

@@ -26,7 +26,7 @@ struct parameters {
     uint64_t grouping;
     int drop_leaks;
     int drop_duplicates;
-    int drop_hidden_twins;
+    int drop_hidden;
 };
 
 #define INTO(member) .offset = offsetof(struct parameters, member)
@@ -39,7 +39,7 @@ static const struct ica_option options[] = {
     {.name = "grouping", .type = ICA_OPTION_NUMBER, INTO(grouping), .max = 1000000},
     {.name = "drop_leaks", .type = ICA_OPTION_CHOICE, INTO(drop_leaks), .choices = ica_http_truths},
     {.name = "drop_duplicates", .type = ICA_OPTION_CHOICE, INTO(drop_duplicates), .choices = ica_http_truths},
-    {.name = "drop_hidden_twins", .type = ICA_OPTION_CHOICE, INTO(drop_hidden_twins), .choices = ica_http_truths},
+    {.name = "drop_hidden", .type = ICA_OPTION_CHOICE, INTO(drop_hidden), .choices = ica_http_truths},
 };
 /* clang-format on */
 
@@ -85,7 +85,7 @@ enum MHD_Result ica_http_dataset_reply(struct ica_http_request *request)
                                             .grouping = (int64_t)wanted.grouping,
                                             .drops_leaks = wanted.drop_leaks,
                                             .drops_duplicates = wanted.drop_duplicates,
-                                            .drops_hidden_twins = wanted.drop_hidden_twins};
+                                            .drops_hidden = wanted.drop_hidden};
     const struct ica_monitor monitor = ica_http_client_monitor(request);
     struct ica_dataset dataset = {0};
     struct ica_error error = {0};

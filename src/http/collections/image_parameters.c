@@ -161,6 +161,28 @@ static enum ica_status narrow_to_person(struct ica_collection_queries *queries,
     return status;
 }
 
+/* The filter itself leaves out the hidden images, unless they are asked for. */
+static enum ica_status narrow_to_album(struct ica_collection_queries *queries,
+                                       struct ica_http_image_parameters *wanted,
+                                       struct ica_error *err)
+{
+    struct ica_user_albums albums = {0};
+    struct ica_number_list images = {0};
+    enum ica_status status = ica_lookup_albums(queries, &albums, err);
+    const struct ica_user_album *album = ica_user_albums_find(&albums, (int64_t)wanted->album);
+    if (!status && !album) {
+        status =
+            ica_error_set(err, ICA_ENOTFOUND, "Album %lld not found.", (long long)wanted->album);
+    }
+    for (size_t i = 0; album && i < album->n && !status; i++) {
+        status = ica_number_list_add(&images, album->images[i], err);
+    }
+    ica_user_albums_clear(&albums);
+    narrow(wanted, images);
+    wanted->filter.is_embedded = true;
+    return status;
+}
+
 static enum ica_status narrow_by_decisions(struct ica_http_request *request,
                                            struct ica_http_image_parameters *wanted,
                                            struct ica_error *err)
@@ -173,9 +195,7 @@ static enum ica_status narrow_by_decisions(struct ica_http_request *request,
         narrow(wanted, images);
     }
     if (queries && wanted->album && !status) {
-        struct ica_number_list images = {0};
-        status = ica_lookup_album(queries, (int64_t)wanted->album, &images, err);
-        narrow(wanted, images);
+        status = narrow_to_album(queries, wanted, err);
     }
     ica_collection_queries_close(queries);
     return status;

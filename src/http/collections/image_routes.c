@@ -32,6 +32,7 @@ static const char no_image[] = "Image not found in this collection.";
 struct images_parameters {
     struct ica_http_image_parameters shared;
     struct ica_http_page page;
+    int with_identical;
     const char *images; /* "12,15" */
     int64_t numbers[ICA_MAX_HTTP_IMAGES];
 };
@@ -41,7 +42,49 @@ static const struct ica_option images_options[] = {
     {.name = "images",
      .type = ICA_OPTION_TEXT,
      .offset = offsetof(struct images_parameters, images)},
+    {.name = "identical",
+     .type = ICA_OPTION_CHOICE,
+     .offset = offsetof(struct images_parameters, with_identical),
+     .choices = ica_http_truths},
 };
+
+static enum ica_status copy_hash(void *context, const struct ica_collection_image *image,
+                                 const struct ica_assignment *assignment, struct ica_error *err)
+{
+    (void)assignment;
+    (void)err;
+    memcpy(context, image->sha256, sizeof image->sha256);
+    return ICA_OK;
+}
+
+/* Widen the filter's numbers to all images with the same bytes. False if the request is refused. */
+static bool add_identical(struct ica_http_request *request,
+                          struct ica_http_image_parameters *wanted)
+{
+    struct ica_image_filter *filter = &wanted->filter;
+    struct ica_collection_queries *queries = ica_http_open_queries(request);
+    struct ica_error error = {0};
+    enum ica_status status = ICA_OK;
+    for (size_t i = 0; queries && i < filter->n_numbers && !status; i++) {
+        char sha256[ICA_SHA256_TEXT_SIZE] = "";
+        const struct ica_image_query one = {
+            .filter = {.numbers = &filter->numbers[i], .n_numbers = 1}, .limit = 1};
+        const struct ica_image_query same = {.filter.sha256 = sha256, .limit = SIZE_MAX};
+        status = queries->ops->images(queries, &one, copy_hash, sha256, &error);
+        if (!status) {
+            status = *sha256 ? ica_lookup_images(queries, &same, &wanted->narrowed, &error)
+                             : ica_number_list_add(&wanted->narrowed, filter->numbers[i], &error);
+        }
+    }
+    ica_collection_queries_close(queries);
+    if (status) {
+        ica_http_refuse_failure(request, &error);
+    } else if (wanted->narrowed.n > 0) {
+        filter->numbers = wanted->narrowed.items;
+        filter->n_numbers = ica_numbers_sort_unique(wanted->narrowed.items, wanted->narrowed.n);
+    }
+    return !request->problem.status;
+}
 
 /* False if the request is refused. */
 static bool read_parameters(struct ica_http_request *request, struct images_parameters *wanted)
@@ -60,7 +103,8 @@ static bool read_parameters(struct ica_http_request *request, struct images_para
     filter->numbers = wanted->images ? wanted->numbers : NULL;
     filter->n_numbers = ica_numbers_sort_unique(wanted->numbers, filter->n_numbers);
     filter->is_visible &= !wanted->images;
-    return ica_http_image_parameters_narrow(request, &wanted->shared);
+    return (!wanted->with_identical || add_identical(request, &wanted->shared)) &&
+           ica_http_image_parameters_narrow(request, &wanted->shared);
 }
 
 struct image_page {

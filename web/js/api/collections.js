@@ -132,7 +132,7 @@ export async function ask(path, { method = "GET", revision, body, key, signal } 
 
 /**
  * Oldest first, each with up to `covers` cover images.
- * @type {(covers?: number, how?: How) => Promise<(Summary & {covers?: number[]})[]>}
+ * @type {(covers?: number, how?: How) => Promise<(Summary & {covers?: number[], shown_images?: number})[]>}
  */
 export const listCollections = async (covers, how) =>
   (await ask(withQuery("v1/collections", { covers }), how)).collections;
@@ -329,6 +329,16 @@ export async function allImages(id, filters, how) {
     cursor = page.next;
   } while (cursor);
   return all;
+}
+
+/** These images, and all others with the same bytes. @type {(id: string, numbers: number[]) => Promise<number[]>} */
+export async function withIdentical(id, numbers) {
+  const all = new Set(numbers);
+  for (let i = 0; i < numbers.length; i += MAX_IMAGE_NUMBERS) {
+    const found = await allImages(id, { images: numbers.slice(i, i + MAX_IMAGE_NUMBERS).join(), identical: true });
+    found.forEach((image) => all.add(image.id));
+  }
+  return [...all];
 }
 
 /**
@@ -565,7 +575,8 @@ export const movePhotos = (id, revision, body) => ask(pathOf(id, "clean-up", "mo
 export const labels = (id, which, how) => ask(withQuery(pathOf(id, "labels"), which), how);
 
 /**
- * @typedef {{grouping?: number, format?: string, rows?: string, drop_leaks?: boolean, drop_duplicates?: boolean}} DatasetQuery
+ * @typedef {{grouping?: number, format?: string, rows?: string, drop_leaks?: boolean, drop_duplicates?: boolean,
+ *   drop_hidden?: boolean}} DatasetQuery
  * @typedef {{image: number, path: string, duplicate_set: number|null, target: string|null}} Sample
  */
 

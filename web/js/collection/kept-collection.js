@@ -169,9 +169,10 @@ export class KeptCollection extends KeptContents {
       { kind: on ? kind : `un${kind}` });
   }
 
-  /** @param {string[]} ids @param {boolean} on */
+  /** Identical copies go along, since they show the same. @param {string[]} ids @param {boolean} on */
   hide(ids, on) {
-    return this.#decideAnyway(on ? "hide" : "unhide", () => ({ kind: "hide", images: ids.map(Number), on }));
+    return this.#decideAnyway(on ? "hide" : "unhide", async () =>
+      ({ kind: "hide", images: await api.withIdentical(this.id, ids.map(Number)), on }));
   }
 
   /** Make all of these favourites, or none if all are. @param {string[]} ids */

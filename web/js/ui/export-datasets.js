@@ -26,7 +26,7 @@ async function showLeaks({ id }, saveTable) {
   ], { className: "dataset-sheet" });
 }
 
-/** @type {WeakMap<KeptCollection, {drop_leaks: boolean, drop_duplicates: boolean, drop_hidden_twins: boolean}>} so that all files of one export agree */
+/** @type {WeakMap<KeptCollection, {drop_leaks: boolean, drop_duplicates: boolean, drop_hidden: boolean}>} so that all files of one export agree */
 const chosenOptions = new WeakMap();
 
 /**
@@ -36,7 +36,7 @@ const chosenOptions = new WeakMap();
  * @returns {{node: HTMLElement, options: api.DatasetQuery, prepare: () => void}} `prepare` is for when the node is first shown
  */
 export function datasetOptions(collection, run, onChange) {
-  const options = chosenOptions.get(collection) ?? { drop_leaks: false, drop_duplicates: false, drop_hidden_twins: true };
+  const options = chosenOptions.get(collection) ?? { drop_leaks: false, drop_duplicates: false, drop_hidden: true };
   chosenOptions.set(collection, options);
   /** @type {(name: keyof typeof options, words: string) => HTMLElement} */
   const check = (name, words) => element("label", { className: "check" },

@@ -228,17 +228,16 @@ static enum ica_status label_by_groups(struct ica_dataset *out, const struct ica
     return status;
 }
 
-static enum ica_status omit_hidden_twins(struct ica_dataset *dataset,
-                                         struct ica_collections *collections,
-                                         const struct ica_snapshot *snapshot,
-                                         const struct ica_monitor *monitor, struct ica_error *err)
+static enum ica_status omit_hidden(struct ica_dataset *dataset, struct ica_collections *collections,
+                                   const struct ica_snapshot *snapshot,
+                                   const struct ica_monitor *monitor, struct ica_error *err)
 {
     struct ica_scratch memory = {0};
     const struct ica_shot_file *shots = NULL;
     enum ica_status status =
         ica_collection_shots_find(collections, snapshot, monitor, &memory, &shots, err);
     for (size_t i = 0; i < dataset->n && !status; i++) {
-        if (shots[i].is_hidden_twin && !dataset->samples[i].omission) {
+        if (shots[i].is_hidden_twin || snapshot->images->items[i].is_hidden) {
             dataset->samples[i].omission = ICA_OMIT_HIDDEN;
         }
     }
@@ -256,8 +255,8 @@ enum ica_status ica_dataset_export_plan(struct ica_dataset *out,
         query->grouping ? label_by_groups(out, snapshot, query->grouping, err)
                         : ica_corrected_labels_find(out, collections, snapshot, monitor, err);
     status = status ? status : check_split(out, query->split, err);
-    if (!status && query->drops_hidden_twins) {
-        status = omit_hidden_twins(out, collections, snapshot, monitor, err);
+    if (!status && query->drops_hidden) {
+        status = omit_hidden(out, collections, snapshot, monitor, err);
     }
     status = status ? status : mark_duplicates(out, collections, snapshot, query, monitor, err);
     if (!status && out->has_splits) {

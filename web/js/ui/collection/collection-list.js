@@ -46,8 +46,8 @@ export class CollectionList extends HTMLElement {
   }
 
   /** @param {api.Summary & {covers?: number[]}} collection */
-  #item({ id, name, images, folder, role, owner, covers = [] }) {
-    const facts = [plural("wall.photos", images), owner?.name, (role === "view" || role === "read") && t("kept.readOnly")];
+  #item({ id, name, images, shown_images: shown = images, folder, role, owner, covers = [] }) {
+    const facts = [plural("wall.photos", shown), owner?.name, (role === "view" || role === "read") && t("kept.readOnly")];
     return element("li", { className: "collection" },
       element("div", { className: `mosaic of-${covers.length}`, "aria-hidden": "true" },
         ...covers.map((image) => cover(api.previewUrl(id, image)))),
