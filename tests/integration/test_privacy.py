@@ -239,6 +239,12 @@ class Hiding(Served):
         self.decide(kind="hide", images=sorted(self.red), on=False)
         self.assert_visible(self.blue | self.red)
 
+    def test_a_coarser_stop_of_the_slider_hides_no_further_image(self):
+        self.change("POST", "/groupings", {"settings": BY_HUE | {"clusters": "1", "stop_of": "1"}})
+        (group,) = self.get("/groups?grouping=3&hidden=true")["groups"]
+        self.assertTrue(group["hidden"])
+        self.assert_visible(self.blue)
+
     def test_only_an_edit_of_the_hidden_images_shows_them(self):
         (event,) = self.get("/groups?grouping=2")["groups"]
         for on in (True, False):
