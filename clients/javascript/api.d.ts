@@ -203,6 +203,8 @@ export interface components {
                 place_name: string | null;
                 /** @description Image numbers, the newest first. */
                 members: number[];
+                /** @description Those of `members` that have no date of their own, but one that their album or folder gives them. */
+                inferred: number[];
             }[];
         };
         /** @description Image positions on the similarity map. */
@@ -420,7 +422,7 @@ export interface components {
         GroupingChange: {
             /** @description The name. Not together with `groups`. */
             name?: string;
-            /** @description All options, as for a new grouping. The page adds `slider`, which is only stored. */
+            /** @description All options, as for a new grouping. The page adds `slider`, which is only stored, and `stop_of`, the id of the grouping that this one shows at another stop of the slider. */
             settings?: {
                 [key: string]: string | number | boolean | string[];
             };

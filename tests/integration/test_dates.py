@@ -130,6 +130,8 @@ class InferredDates(DatesTest):
             self.assertEqual(server.get(f"{path}/images/{ids['Seaside, 2014/a.jpg']}")["inferred_date"], "2014")
             days = {names[number]: day["date"] for day in server.get(path + "/timeline?members=9")["periods"] for number in day["members"]}
             self.assertEqual({name: days[name] for name in INFERRED}, {name: date[:10] for name, date in INFERRED.items()})
+            periods = server.get(path + "/timeline?members=9")["periods"]
+            self.assertEqual({names[number] for day in periods for number in day["inferred"]}, set(INFERRED))
             self.assertEqual(starts(), ["2014-01-01T00:00:00", "2023-05-14T10:00:00"])
 
             server.decide(path, kind="gather", into="new", images=[ids["Seaside, 2014/a.jpg"]])

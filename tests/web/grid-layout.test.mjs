@@ -65,6 +65,11 @@ test("days are joined into months, and undated images come last", () => {
   assert.deepEqual([timeline.dayOf(1).date, timeline.dayOf(2).date, timeline.monthOf(3)], ["2025-07-14", "2025-07-01", 1]);
 });
 
+test("photos that only their folder dates stand apart from the day's others", () => {
+  const { ids, days, months } = new Timeline([{ date: "2025-07-14", members: [5, 4, 3], inferred: [4], group: null, place_name: null }]);
+  assert.deepEqual([ids, days.map(({ end, isInferred }) => [end, isInferred]), months.length], [["5", "3", "4"], [[2, false], [3, true]], 1]);
+});
+
 test("dates do not move with the reader's time zone", () => {
   process.env.TZ = "America/Los_Angeles";
   assert.equal(formatPeriod("2025-01", "month", "pt"), "Janeiro de 2025");

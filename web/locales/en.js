@@ -489,6 +489,7 @@ export default {
   },
   timeline: {
     undated: "Undated",
+    around: "Around {date}",
     scrubber: "Jump to a month",
     selectDay: "Select this day's photos",
     empty: "No photos to show yet.",

@@ -495,6 +495,7 @@ export default {
   },
   timeline: {
     undated: "Sin fecha",
+    around: "Aprox. {date}",
     scrubber: "Ir a un mes",
     selectDay: "Seleccionar las fotos de este día",
     empty: "Todavía no hay fotos que mostrar.",

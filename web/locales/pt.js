@@ -499,6 +499,7 @@ export default {
   },
   timeline: {
     undated: "Sem data",
+    around: "Aprox. {date}",
     scrubber: "Ir para um mês",
     selectDay: "Selecionar as fotos deste dia",
     empty: "Ainda não há fotos para mostrar.",

@@ -40,6 +40,7 @@ struct dated_image {
     int64_t number;
     int64_t group; /* an id or ICA_NO_CLUSTER */
     struct ica_capture capture;
+    bool has_own_date;
 };
 
 struct timeline {
@@ -97,6 +98,7 @@ static json_t *periods_json(const struct dated_image images[], size_t n,
     for (size_t begin = 0, end = 0; begin < n; begin = end) {
         char date[ICA_TAKEN_AT_SIZE];
         json_t *members = json_array();
+        json_t *inferred = json_array();
         write_period(&images[begin].capture, wanted->date_length, date);
         for (; end < n; end++) {
             char own[ICA_TAKEN_AT_SIZE];
@@ -106,14 +108,17 @@ static json_t *periods_json(const struct dated_image images[], size_t n,
             }
             if (end - begin < wanted->members) {
                 ica_json_add(&members, json_integer(images[end].number));
+                if (*date && !images[end].has_own_date) {
+                    ica_json_add(&inferred, json_integer(images[end].number));
+                }
             }
         }
         json_t *period =
-            json_pack("{s:s?, s:I, s:o, s:o, s:o}", "date", *date ? date : NULL, "images",
+            json_pack("{s:s?, s:I, s:o, s:o, s:o, s:o}", "date", *date ? date : NULL, "images",
                       (json_int_t)(end - begin), "group", group_json(images + begin, end - begin),
                       "place_name",
                       place_json(images + begin, end - begin, (enum ica_language)wanted->language),
-                      "members", members);
+                      "members", members, "inferred", inferred);
         ica_json_add(&all, period);
     }
     return all;
@@ -169,8 +174,11 @@ static enum ica_status add_image(void *context, const struct ica_collection_imag
         timeline->aside.n > 0 &&
         ica_number_find(timeline->aside.items, timeline->aside.n, image->number) != SIZE_MAX;
     if (timeline->wanted->hidden || !(image->is_hidden || is_aside)) {
+        const struct ica_capture own = ica_capture_of(&image->info);
         timeline->images[timeline->n++] =
-            (struct dated_image){.number = image->number, .group = assignment->group};
+            (struct dated_image){.number = image->number,
+                                 .group = assignment->group,
+                                 .has_own_date = ica_capture_is_dated(&own)};
     }
     return ica_photo_dates_add(&timeline->dates, image->number, image->path, &image->info, err);
 }

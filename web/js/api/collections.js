@@ -356,7 +356,7 @@ export async function imagesByNumber(id, numbers, filters, how) {
 
 /**
  * @typedef {{date: string|null, images: number, group: number|null, place_name: string|null,
- *   members: number[]}} TimelinePeriod
+ *   members: number[], inferred: number[]}} TimelinePeriod
  */
 
 /**

@@ -7,8 +7,19 @@ import { lastPassing } from "../ui/grid-layout.js";
  * @property {string|null} date "2025-07-14" or "2025-07"; null for the undated images
  * @property {number} start index of its first image
  * @property {number} end
- * @typedef {Period & {group: number|null, place: string|null}} Day
+ * @typedef {Period & {group: number|null, place: string|null, isInferred: boolean}} Day isInferred: its photos have
+ *   no date of their own
  */
+
+/**
+ * Photos that only their folder dates follow the day's others, so that their day does not seem to be known.
+ * @param {import("../api/collections.js").TimelinePeriod} period
+ */
+function withInferredApart(period) {
+  const inferred = new Set(period.inferred);
+  return [false, true].map((isInferred) =>
+    ({ ...period, isInferred, members: period.members.filter((image) => inferred.has(image) === isInferred) }));
+}
 
 export class Timeline {
   /** @type {string[]} newest first, undated last */
@@ -23,7 +34,7 @@ export class Timeline {
    * @param {(id: string) => boolean} isShown
    */
   constructor(days = [], isShown = () => true) {
-    for (const { date, members, group, place_name: place } of days) {
+    for (const { date, members, group, place_name: place, isInferred } of days.flatMap(withInferredApart)) {
       const start = this.ids.length;
       members.map(String).filter(isShown).forEach((id) => this.ids.push(id));
       const end = this.ids.length;
@@ -32,7 +43,7 @@ export class Timeline {
       }
       const month = date && date.slice(0, 7);
       const last = this.months.at(-1);
-      this.days.push({ date, start, end, group, place });
+      this.days.push({ date, start, end, group, place, isInferred });
       if (last && last.date === month) {
         last.end = end;
       } else {

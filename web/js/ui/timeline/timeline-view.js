@@ -30,6 +30,9 @@ const POSITION = "timeline";
 /** @type {(date: string|null, style: "month"|"day"|"full") => string} */
 const dateText = (date, style) => (date ? formatPeriod(date, style, dateLocale()) : t("timeline.undated"));
 
+/** @type {(day: Day, style: "day"|"full") => string} */
+const dayText = ({ date, isInferred }, style) => (isInferred ? t("timeline.around", { date: dateText(date, style) }) : dateText(date, style));
+
 const EVERYDAY_TITLES = ["Everyday photos", "Dia a dia", "Día a día"]; // less informative than a day's place
 
 /** The parts of the view in one language. */
@@ -160,7 +163,10 @@ class TimelineParts {
   }
 
   /** The event's title without its date, or else the place. @param {Day} day */
-  #captionOf({ date, group, place }) {
+  #captionOf({ date, group, place, isInferred }) {
+    if (isInferred) {
+      return t("lightbox.inferred");
+    }
     const title = date ? withoutDate(this.#titles.get(group) ?? "", date) : "";
     return (date && ((!EVERYDAY_TITLES.includes(title) && title) || place)) || "";
   }
@@ -176,14 +182,14 @@ class TimelineParts {
     };
     const caption = this.#captionOf(day);
     return element("div", { className: "day-heading" },
-      element("b", { title: t("timeline.selectDay"), onclick }, dateText(day.date, "day"), icon("check", 16)),
+      element("b", { title: t("timeline.selectDay"), onclick }, dayText(day, "day"), icon("check", 16)),
       element("span", { title: caption }, caption));
   }
 
   /** What the headings say, for screen readers. @param {string} id */
   #describe(id) {
     const day = this.#timeline.dayOf(this.#grid.indexOf(id));
-    return [dateText(day.date, "full"), this.#captionOf(day)].filter(Boolean).join(", ");
+    return [dayText(day, "full"), this.#captionOf(day)].filter(Boolean).join(", ");
   }
 
   // ---- Scrolling ----
