@@ -128,7 +128,7 @@ test("the folder browser follows links, and hides what an import skips", async (
   await assertRows(...top);
   await page.getByLabel(t("kept.folderPath")).fill(join(home.path, "missing"));
   await page.keyboard.press("Enter");
-  await page.getByRole("dialog").getByText("No such file or directory").waitFor();
+  await page.getByRole("dialog").getByText(t("error.reason.noFile")).waitFor();
   const foreign = await fetch(`${server.api}/v1/folders`, { headers: { origin: "https://example.org" } });
   assert.equal(foreign.status, 403, "other websites see no folders");
   await page.finish();

@@ -140,7 +140,7 @@ pageTest("groups become classes, which are reviewed and sort new photos", () => 
     // A failed answer is reported, and its question returns.
     await page.route("**/decisions", (route) => route.fulfill({ status: 503, json: { detail: "No room." } }), { times: 1 });
     await press("1");
-    await view.getByText("No room.").waitFor();
+    await page.locator(".failures .notice", { hasText: t("error.title.busy") }).getByLabel(t("choose.dismiss")).click();
     await press("ArrowRight");
     assert.equal(await asked(), doubted);
 

@@ -220,6 +220,7 @@ class Heirs(Watched):
         album = self.decide("album-add", "in/0", "in/1", text="Trip")["album"]
         self.decide("cull", "in/0", "kept", instead=[self.ids["kept.png"]] * 2)
         self.command("clean-up", "family", "--move-to", self.folder / "aside")
+        (self.folder / "aside/in/0.png").unlink()  # or the undo would move it back
         self.assertEqual(in_album(), ["kept.png", "in/1.png"])
         for verb, first in ("undo", "out/0.png"), ("redo", "kept.png"), ("undo", "out/0.png"):
             self.command(verb, "family")

@@ -253,7 +253,7 @@ export class CleanUpView extends CollectionView {
    */
   async #answer(item, decision) {
     await this.decide(decision);
-    this.#decisions.push({ id: 0, text: null, undone: false, redoable: false, holds: true, ...decision, group: null });
+    this.#decisions.push({ id: 0, text: null, undone: false, redoable: false, holds: true, continues: false, ...decision, group: null });
     const aside = asideOf(this.#decisions);
     item.decided = true;
     for (const shot of item.shots) {

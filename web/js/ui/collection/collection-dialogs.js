@@ -60,7 +60,7 @@ export async function askSettings(texts, settings, use, refusal) {
     dialog.close();
     const vocabulary = /^$|[,\n]/.test(names.value) ? names.value : `${names.value}\n`; // a list of one
     const chosen = Object.fromEntries(Object.entries({ ...options.fields, vocabulary }).filter(([, value]) => value !== ""));
-    use(chosen).catch((error) => isCancellation(error) || askSettings(texts, chosen, use, error)).catch(reportFailure);
+    use(chosen).catch((error) => (isCancellation(error) ? undefined : askSettings(texts, chosen, use, error))).catch(reportFailure);
   };
   const dialog = openSheet(title, [element("p", { className: "hint" }, hint),
     element("form", { onsubmit }, options.node,
