@@ -9,7 +9,7 @@ import { foldersOf, readArchive } from "./support/archive.mjs";
 import { assertAccessible, assertFits, eventually, pageTest } from "./support/browser.mjs";
 import { writeCameraRoll } from "./support/camera-roll.mjs";
 import { Client, plural, t } from "./support/client.mjs";
-import { Scratch } from "./support/images.mjs";
+import { samples, Scratch } from "./support/images.mjs";
 import { Server } from "./support/server.mjs";
 
 const LISBON = /Lisbon, 12.16 July 2025$/;
@@ -171,3 +171,42 @@ pageTest("a camera roll becomes events, is searched, cleaned up and exported", (
       await client.wall.getByText("Favourites").waitFor();
     });
   });
+
+pageTest("nothing vanishes or overlaps on a phone in dark mode", () => server.url, { widths: [360], colorScheme: "dark" }, async (page) => {
+  const client = new Client(page);
+  /** Of a locator's text, which may overflow its element. */
+  const boxOf = (locator) => locator.evaluate((node) => {
+    const range = document.createRange();
+    range.selectNodeContents(node);
+    return range.getBoundingClientRect().toJSON();
+  });
+  await client.cluster(samples(2));
+  await page.locator(".photo .tick").first().tap();
+  assert.equal(await page.locator(".photo.selected .tick").evaluate((tick) => getComputedStyle(tick).backgroundColor), "rgb(127, 202, 189)");
+  await client.button("edit.clearSelection").click();
+
+  await page.clock.install();
+  await client.exportTo("zip");
+  const ready = page.locator(".export-bar");
+  await ready.getByText(".zip").waitFor();
+  await page.evaluate(() => scrollTo(0, document.body.scrollHeight));
+  assert.ok((await boxOf(client.button("last.discard"))).bottom < (await ready.boundingBox()).y);
+  await page.clock.fastForward(10_000);
+  await ready.waitFor({ state: "hidden" });
+
+  const { id } = await (await fetch(`${server.api}/v1/collections`, { method: "POST", headers: { "content-type": "application/json" },
+    body: JSON.stringify({ name: "Phone", folder: photos.path }) })).json();
+  await page.goto(`${server.url}#/c/${id}/events`);
+  await client.cards.first().getByText(/Christmas/).waitFor();
+  await client.rename((await client.groups())[0].key, "Winter");
+  await client.undo(); // Undo and Redo take room from the slider.
+  await page.locator(".toolbar").getByRole("button", { name: t("edit.redo") }).waitFor();
+  const [trips, days, moments] = await page.locator(".granularity-stops > span").all();
+  assert.equal((await days.boundingBox()).width, 0);
+  assert.ok((await boxOf(trips)).right < (await boxOf(moments)).left);
+
+  await client.openTab("photos");
+  await page.locator(".scrubber").waitFor();
+  const room = await page.locator(".photo-lists").evaluate((list) => list.getBoundingClientRect().right - parseFloat(getComputedStyle(list).paddingRight));
+  assert.ok(room <= (await page.locator(".scrubber").boundingBox()).x, "the chips end before the scrubber");
+});
