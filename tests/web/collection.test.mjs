@@ -434,6 +434,11 @@ test("a large set keeps every image at every level", () => {
   });
 });
 
+test("a category with one photo is a group, as in a collection", () => {
+  const answer = { ...makeAnswer({ n: 5, groups: 4 }), hierarchy: null };
+  assert.deepEqual([{}, { by: "colour" }].map((options) => new Collection(answer, { options }).clusters.length), [1, 4]);
+});
+
 test("by event, a single photo stays a group at every level", () => {
   const collection = new Collection({ ...makeAnswer({ n: 40, groups: 6, seed: 3 }), strategy: "events" });
   collection.levels.forEach((count, level) => {

@@ -72,7 +72,7 @@ export class Collection extends EventTarget {
 
   #read(document) {
     this.#answer = readAnswer(document);
-    this.#cutter = new Cutter(this.#answer);
+    this.#cutter = new Cutter(this.#answer, this.byCategory);
     this.#found = new Map();
     this.#texts ??= new Texts(this.#answer.rows);
     document.clusters.forEach((cluster) => this.#texts.set(cluster.image_ids, cluster));
@@ -237,7 +237,7 @@ export class Collection extends EventTarget {
   /** @returns {string|null} the theme of an image that the server left without a group */
   themeOfSingle(id) {
     const { image_ids: ids, unclustered } = this.#clusterFound(id);
-    return unclustered || (ids.length === 1 && !this.byEvent) ? this.#themeOfUngrouped(id) : null;
+    return unclustered || (ids.length === 1 && !this.byEvent && !this.byCategory) ? this.#themeOfUngrouped(id) : null;
   }
 
   #themeOfUngrouped(id) {

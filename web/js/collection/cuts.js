@@ -22,12 +22,12 @@ export class Cutter {
   #flagged; // ids
   #clusterOfNode = new Map();
   #crowded = null;
-  #byEvent; // a single photo is a group then, in its place in time
+  #keepsSingles; // an event or a category is a group even with one photo
 
-  /** @param {import("./answer.js").Answer} answer */
-  constructor(answer) {
+  /** @param {import("./answer.js").Answer} answer @param {boolean} [byCategory] */
+  constructor(answer, byCategory = false) {
     this.#answer = answer;
-    this.#byEvent = answer.document.strategy === "events";
+    this.#keepsSingles = byCategory || answer.document.strategy === "events";
     this.#ids = answer.document.images.map(({ id }) => id);
     this.#flagged = new Set(answer.document.images.filter(({ quality }) => quality?.flags.length).map(({ id }) => id));
     this.#central = answer.document.clusters.flatMap(({ image_ids: ids }) => ids)
@@ -102,7 +102,7 @@ export class Cutter {
 
   #chosen() {
     const { clusters } = this.#answer.document;
-    const grouped = ({ image_ids: ids, unclustered }) => (ids.length > 1 || this.#byEvent) && !unclustered;
+    const grouped = ({ image_ids: ids, unclustered }) => (ids.length > 1 || this.#keepsSingles) && !unclustered;
     return {
       groups: clusters.flatMap((cluster, c) => (grouped(cluster) ? [this.#cluster(c)] : [])),
       unclustered: clusters.flatMap((cluster) => (grouped(cluster) ? [] : cluster.image_ids)),
@@ -117,7 +117,7 @@ export class Cutter {
     for (const node of hierarchy.cut(count)) {
       const rows = hierarchy.rows(node);
       // Images that belonged nowhere as one lot belong nowhere as several smaller lots.
-      const alone = (rows.length === 1 && !this.#byEvent) ||
+      const alone = (rows.length === 1 && !this.#keepsSingles) ||
         (node < hierarchy.n + chosen && clusters[home[rows[0]]].unclustered);
       if (!alone) {
         rowsOfNode.set(node, []);
