@@ -124,16 +124,16 @@ pageTest("only what is meant to be sent", () => `${server.url}#/c/${id}`, { widt
     await assertFits(page, "the reasons");
     assert.deepEqual(await sizes(), ["3000/400"]);
     await go("/search");
-    await page.locator(".found").getByText(plural("wall.photos", 3)).waitFor();
+    await page.locator(".found").getByText(plural("wall.photos", 4)).waitFor();
     assert.equal(await page.getByRole("link", { name: PLATE }).count(), 0);
     await page.goto(`${server.url}#/`);
-    await page.getByRole("link", { name: "Roll" }).getByText(plural("wall.photos", 3)).waitFor();
+    await page.getByRole("link", { name: "Roll" }).getByText(plural("wall.photos", 4)).waitFor();
   });
 
   await context.test("a scan says that it hid a locked photo", async () => {
     writeFileSync(join(photos.path, `${WIDE}.json`), '{"inLockedFolder": true}');
     await go("");
     await client.useSetting("kept.update");
-    await page.locator("ic-notices").getByText("Hid 1 photo that Google Takeout marks as locked or binned, or keeps among such photos.").waitFor();
+    await page.locator("ic-notices").getByText(plural("error.reason.private", 1)).waitFor();
   });
 });

@@ -456,8 +456,9 @@ export class SearchView extends CollectionView {
       const places = new Map(sets.flatMap((set) => set.images).map((image, place) => [image, place]));
       page.images.sort((a, b) => (places.get(a.id) ?? 0) - (places.get(b.id) ?? 0));
     }
-    const [images, total] = [this.#withoutAside(page.images), page.total - this.whole.asideCount];
-    return { ...page, images, total, found: page.found === page.total ? total : page.found - (page.images.length - images.length) };
+    const [images, total] = [this.#withoutAside(page.images), page.total - this.whole.withheld.length];
+    const isUnfiltered = page.found >= page.total - this.whole.hiddenCount;
+    return { ...page, images, total, found: isUnfiltered ? total : page.found - (page.images.length - images.length) };
   }
 
   /** The server finds set-aside photos too, but the user is done with them. @param {Image[]} images */
