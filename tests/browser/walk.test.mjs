@@ -155,7 +155,7 @@ class Walk {
       return false;
     }
     this.#note("gets the conflict message");
-    await window.dismissMessages();
+    await window.dismissFailure();
     await this.#check();
     return true;
   }
@@ -201,7 +201,7 @@ class Walk {
   rename() {
     const { key, photos } = this.#chance.pick(this.window.shown.groups);
     const name = typedName(this.log.length);
-    return this.#edit({ kind: "rename", photos, name }, () => this.window.typeName(key, name));
+    return this.#edit({ kind: "rename", photos, name }, () => this.window.rename(key, name));
   }
 
   merge() {
@@ -325,7 +325,7 @@ class Walk {
     const { window, window: { shown } } = this;
     const group = this.#chance.pick([...shown.groups, null]);
     const [words, leave] = this.#chance.pick([
-      [`opens ${group?.title ?? "a photo"}`, () => (group ? window.card(group.key).locator(".card-open") : window.wall.locator(".photo:visible").first()).click()],
+      [`opens ${group?.title ?? "a photo"}`, () => window.press(group ? `.card[data-key="${group.key}"] .card-open` : "ic-cluster-wall .photo")],
       ...(this.isKept ? [["opens the tab Photos", () => window.openTab("photos")], ["opens the map", () => window.setLayout("map")],
         ["chooses another aspect", () => window.pickGrouping(shown.aspect === SUBJECT ? COLOUR : SUBJECT)]] : [])]);
     this.#note(`${words}, and goes back`);

@@ -45,7 +45,24 @@ function controlTime() {
     await new Promise(requestAnimationFrame);
     return pending.size === 0 && document.body.dataset.view !== "working";
   };
-  localStorage.setItem("rows:", "true"); // Unlike cards, rows show all photos.
+}
+
+/** Runs in the page before its scripts. Unlike cards, rows show all photos. A transparent page is laid out, but costs no painting. */
+function chooseLook() {
+  localStorage.setItem("rows:", "true");
+  const unpainted = new CSSStyleSheet();
+  unpainted.replaceSync("html, dialog, [popover], ::backdrop { opacity: 0 !important } * { transition: none !important; animation: none !important }");
+  document.adoptedStyleSheets = [unpainted];
+}
+
+/** Runs in the page. The middle of the first such control that is shown, if it is enabled and nothing covers it. */
+function findControl([selector, words]) {
+  const control = [...document.querySelectorAll(selector)]
+    .find((node) => node.checkVisibility() && (!words || [node.textContent, node.ariaLabel].includes(words)));
+  control?.scrollIntoView({ block: "nearest" });
+  const { x, y, width, height } = control?.getBoundingClientRect() ?? new DOMRect();
+  const middle = [x + width / 2, y + height / 2];
+  return control?.contains(document.elementFromPoint(...middle)) && !control.disabled ? middle : null;
 }
 
 /** Runs in the page. Null unless it shows the groups. */
@@ -89,6 +106,7 @@ export class Window extends Client {
     });
     ["requestfinished", "requestfailed"].forEach((type) => page.on(type, (request) => window.#requests.delete(request)));
     await page.addInitScript(controlTime);
+    await page.addInitScript(chooseLook);
     await page.goto(url);
     return window;
   }
@@ -115,73 +133,113 @@ export class Window extends Client {
     await this.page.evaluate(() => document.dispatchEvent(new Event("visibilitychange")));
   }
 
-  async dismissMessages() {
-    const buttons = this.page.locator(".notice > .icon-button:visible");
-    while (await buttons.count() > 0) {
-      await buttons.first().click();
+  /**
+   * Click with the mouse, at a quarter of the cost of a locator's click.
+   * @param {string} selector @param {string} [words] the control's text or label
+   */
+  async press(selector, words) {
+    await this.page.mouse.click(...await eventually(async () =>
+      await this.page.evaluate(findControl, [selector, words]) ?? assert.fail(`Nothing to press: ${selector} ${words ?? ""}`)));
+  }
+
+  /** Replace the text of the field that has the focus, and press Enter. */
+  async #type(text) {
+    await this.page.keyboard.insertText(text);
+    await this.page.keyboard.press("Enter");
+  }
+
+  /** Whether a control with these words is shown. */
+  async #offers(selector, words) {
+    return await this.page.evaluate(findControl, [selector, words]) !== null;
+  }
+
+  /** Press a button, or else the entry with its words in the menu beside it. */
+  async #choose(bar, words, opener) {
+    if (!await this.#offers(`${bar} button`, words)) {
+      await this.press(`${bar} ${opener}`);
     }
+    await this.press(`${bar} button`, words);
+  }
+
+  dismissFailure() {
+    return this.press(".failures button", t("choose.dismiss"));
   }
 
   // ---- Edits ----
 
-  async #selectPhotos(photos, root = this.wall.locator(".card, [data-place=unclustered]")) {
+  /** Select photos, and use an action on them. */
+  async #actOn(photos, key) {
     for (const photo of photos) {
-      await root.locator(`.photo[aria-label^="${photo}.jpg"]`).click({ modifiers: ["Control"] });
+      await this.press(`.photo[aria-label^="${photo}.jpg"] .tick`);
     }
+    await this.#choose("ic-selection-bar", t(key), ".action-more");
   }
 
   /** @param {string[]} photos @param {string} key of a group, or "unclustered" */
   async move(photos, key) {
-    await this.#selectPhotos(photos);
-    await this.act("edit.moveTo");
-    await this.moveDialog.locator(`[data-key="${key}"] button`).click();
+    await this.#actOn(photos, "edit.moveTo");
+    await this.press(`dialog.move [data-key="${key}"] button`);
   }
 
-  async makeGroup(photos, name) {
-    await this.#selectPhotos(photos);
-    await this.act("edit.newGroup");
-    await this.giveName(name);
+  async makeGroup(photos, name = "") {
+    await this.#actOn(photos, "edit.newGroup");
+    await this.press("#new-name");
+    await this.#type(name);
   }
 
-  async typeName(key, name) {
-    await this.card(key).locator(".card-rename").press("Enter");
-    await this.card(key).locator("input.rename").fill(name);
-    await this.page.keyboard.press("Enter");
+  async rename(key, name) {
+    await this.press(`.card[data-key="${key}"] .card-rename`);
+    await this.#type(name);
+  }
+
+  async merge(keys) {
+    for (const key of keys) {
+      await this.press(`.card[data-key="${key}"] > .tick`);
+    }
+    await this.#actOn([], "edit.merge");
   }
 
   /** Merge a group with another by giving it that one's name. */
   async mergeByName(key, name) {
-    await this.typeName(key, name);
-    await this.page.locator("dialog[open] .primary").click();
+    await this.rename(key, name);
+    await this.press("dialog button", t("edit.merge"));
   }
 
-  async hide(photos) {
-    await this.#selectPhotos(photos);
-    await this.act("kept.hide");
+  hide(photos) {
+    return this.#actOn(photos, "kept.hide");
+  }
+
+  undo() {
+    return this.press(".toolbar .undo");
+  }
+
+  redo() {
+    return this.press(".toolbar button", t("edit.redo"));
   }
 
   /** Look at the hidden photos, unhide those given, and return. @returns {Promise<string[]>} all that were listed */
   async visitHidden(photos) {
-    await this.page.locator(".hidden-switch").click();
-    await this.wall.waitFor({ state: "hidden" });
-    await this.page.locator(".photo:visible").first().waitFor();
+    await this.press(".hidden-switch");
+    await this.page.locator("ic-album .photo").first().waitFor();
     await this.settle();
-    const listed = await this.page.locator(".photo:visible").evaluateAll((cells) => cells.map(({ ariaLabel }) => ariaLabel.replace(/\.jpg.*/, "")));
+    const labels = await this.page.locator("ic-album .photo").evaluateAll((cells) => cells.map(({ ariaLabel }) => ariaLabel));
     if (photos.length > 0) {
-      await this.#selectPhotos(photos, this.page);
-      await this.act("kept.unhide");
+      await this.#actOn(photos, "kept.unhide");
       await this.settle();
     }
     await this.page.goBack();
-    return listed.sort();
+    return labels.map((label) => label.replace(/\.jpg.*/, "")).sort();
   }
 
   // ---- Other steps ----
 
+  pickGrouping(name) {
+    return this.#choose(".group-by", name, "[aria-haspopup]");
+  }
+
   async groupAgain() {
-    const answered = this.page.waitForResponse("**/v1/cluster");
-    await this.useSetting("settings.again");
-    await answered;
+    await this.press("button", t("settings.title"));
+    await Promise.all([this.page.waitForResponse("**/v1/cluster"), this.press("dialog button", t("settings.again"))]);
   }
 
   addPhotos(paths) {
@@ -189,8 +247,8 @@ export class Window extends Client {
   }
 
   async keep() {
-    await this.button("kept.keepThis").click();
-    await this.button("kept.keep").click();
+    await this.press("button", t("kept.keepThis"));
+    await this.press("dialog button", t("kept.keep"));
     await this.page.locator("ic-collection ic-cluster-wall").waitFor();
   }
 
