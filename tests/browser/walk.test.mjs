@@ -277,7 +277,7 @@ class Walk {
   async groupAgain() {
     this.#note("groups again");
     await this.window.groupAgain();
-    await this.#checkSame();
+    await (this.window.shown.aspect === SUBJECT ? this.#checkSame() : this.#check({ aspect: SUBJECT })); // The options in Settings name no aspect.
   }
 
   async addPhoto() {
