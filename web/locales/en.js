@@ -211,7 +211,6 @@ export default {
     },
     notRead: "The file cannot be read.",
     notMoved: "The file could not be moved.",
-    notSaved: "Not saved.",
     reason: {
       folderGone: "The collection’s folder was not found. Connect its disk or enter its new location.",
       diskAbsent: "The folder is empty or its photos are missing. Check that its disk is connected.",

@@ -214,7 +214,6 @@ export default {
     },
     notRead: "No se puede leer el archivo.",
     notMoved: "No se pudo mover el archivo.",
-    notSaved: "No se guardó.",
     reason: {
       folderGone: "No se encontró la carpeta de la colección. Conecta su disco o indica dónde está ahora.",
       diskAbsent: "La carpeta está vacía o faltan sus fotos. Comprueba que su disco esté conectado.",

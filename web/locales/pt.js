@@ -215,7 +215,6 @@ export default {
     },
     notRead: "Não é possível ler o arquivo.",
     notMoved: "Não foi possível mover o arquivo.",
-    notSaved: "Não foi salvo.",
     reason: {
       folderGone: "A pasta da coleção não foi encontrada. Conecte o disco ou informe onde ela está agora.",
       diskAbsent: "A pasta está vazia ou faltam as fotos. Verifique se o disco está conectado.",
