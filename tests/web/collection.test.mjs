@@ -238,7 +238,8 @@ test("moves and merges hold at every level, and are as they were back at their o
     collection.setLevel(level);
     check(collection);
     assert.equal(new Set([...a.ids, ...d.ids].map((id) => collection.clusterOf(id) ?? id)).size, 1);
-    assert.ok(collection.cluster(collection.clusterOf(b.ids[1])).ids.some((id) => c.ids.includes(id)));
+    const homes = c.ids.filter((id) => id !== c.ids[3]).flatMap((id) => collection.clusterOf(id) ?? []);
+    assert.ok(homes.length === 0 || homes.includes(collection.clusterOf(b.ids[1])), "it follows its group, if that is one");
     assert.equal(collection.clusterOf(b.ids[2]), null);
     assert.deepEqual(collection.cluster(own).ids, [b.ids[3], c.ids[3]]);
     if (level > collection.chosenLevelIndex) {

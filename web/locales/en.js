@@ -540,7 +540,6 @@ export default {
     noCompanions: "XMP sidecars are saved too. Other related files, such as MOV clips, are not.",
     tooLarge: { one: "{names} is larger than the server's limit of {limit}, and will not be stored.", other: "{count} photos are larger than the server's limit of {limit}, and will not be stored: {names}." },
     leftOut: { one: "The collection lacks {file}", other: "The collection lacks {count} of the photos." },
-    copyOf: "It is identical to {name}, which was stored.",
     keepFailed: "Could not save the collection.",
     done: "Collection saved. You can bookmark this page.",
     add: "Add photos",

@@ -546,7 +546,6 @@ export default {
     noCompanions: "Los archivos XMP también se guardan. Otros archivos asociados, como los vídeos MOV, no.",
     tooLarge: { one: "{names} supera el límite del servidor de {limit} y no se guardará.", other: "{count} fotos superan el límite del servidor de {limit} y no se guardarán: {names}." },
     leftOut: { one: "En la colección falta {file}", other: "En la colección faltan {count} de las fotos." },
-    copyOf: "Es idéntica a {name}, que sí se guardó.",
     keepFailed: "No se pudo guardar la colección.",
     done: "Colección guardada. Puedes añadir esta página a tus marcadores.",
     add: "Añadir fotos",

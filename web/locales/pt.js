@@ -550,7 +550,6 @@ export default {
     noCompanions: "Os arquivos XMP também são salvos. Outros arquivos associados, como vídeos MOV, não.",
     tooLarge: { one: "{names} excede o limite do servidor de {limit} e não será salva.", other: "{count} fotos excedem o limite do servidor de {limit} e não serão salvas: {names}." },
     leftOut: { one: "Falta na coleção {file}", other: "Faltam na coleção {count} das fotos." },
-    copyOf: "É idêntica a {name}, que foi salva.",
     keepFailed: "Não foi possível salvar a coleção.",
     done: "Coleção salva. Você pode adicionar esta página aos favoritos.",
     add: "Adicionar fotos",
