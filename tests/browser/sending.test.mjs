@@ -127,7 +127,7 @@ pageTest("only what is meant to be sent", () => `${server.url}#/c/${id}`, { widt
     await page.locator(".found").getByText(plural("wall.photos", 4)).waitFor();
     assert.equal(await page.getByRole("link", { name: PLATE }).count(), 0);
     await page.goto(`${server.url}#/`);
-    await page.getByRole("link", { name: "Roll" }).getByText(plural("wall.photos", 4)).waitFor();
+    await page.locator("ic-collections").getByText(plural("wall.photos", 4)).waitFor();
   });
 
   await context.test("a scan says that it hid a locked photo", async () => {
