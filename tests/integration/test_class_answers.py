@@ -7,6 +7,7 @@ import sqlite3
 import subprocess
 
 import server as support
+from api import png
 from collection_server import CollectionTest
 
 KINDS = ("clock", "mug", "mushroom")
@@ -94,6 +95,40 @@ class Answers(CollectionTest):
             server.send_json("PATCH", path, {"chosen_grouping": 4}, "*")
         self.assertIn("add --grouping 4", self.run_command("export", "photos").stderr)
         self.assertRegex(self.command("changes", "photos", "--grouping", "4"), r"mug-1\.jpg.* mine")
+
+    def test_new_class_folders_become_new_classes(self):
+        def file(kind, folder, names):
+            (self.photos / folder).mkdir(exist_ok=True)
+            for name in names:
+                (self.photos / name).unlink(missing_ok=True)
+                shutil.copy(f"{support.SAMPLES}/{name}", self.photos / folder)
+            return {f"{folder}/{name}": kind for name in names}
+
+        expected = file("clocks", "clock", shots("clock")) | file("mug", "mug", shots("mug"))
+        expected |= file("mushroom", "mushroom", shots("mushroom"))
+        (self.photos / "clock/clock-5.jpg").unlink()
+        self.command("update", "photos")
+        with self.serve() as server:
+            path = "/v1/collections/" + server.get("/v1/collections")["collections"][0]["id"]
+            server.send_json("POST", path + "/groupings", {"settings": {"classes_from": 1, "draft": "labels"}}, "*")
+            server.wait()
+            ids = {one["name"]: one["id"] for one in server.get(path + "/review?grouping=2")["classes"]}
+            server.decide(path, "*", kind="name", grouping=2, group=ids["clock"], text="clocks")
+            server.decide(path, "*", kind="gather", grouping=2, group=ids["mug"],
+                          images=[number for number, name in server.names(path).items() if name.endswith("mug-1.jpg")])
+            expected |= file("clocks", "clock", ["clock-5.jpg"]) | file("candle", "candle", shots("candle"))
+            expected |= file("balloon", "balloon", shots("balloon")[:1])
+            server.send_json("POST", path + "/update", {})
+            server.wait()
+            self.assertEqual({row["path"]: row["label"] for row in server.get(path + "/dataset?grouping=2")["images"]}, expected)
+
+    def test_a_blank_image_that_was_answered_is_not_listed_again(self):
+        (self.photos / "blank.png").write_bytes(png(256, 256, (255, 255, 255)))
+        self.command("update", "photos")
+        self.command("regroup", "photos", "--classes-from", "auto")
+        self.assertIn("blank.png", json.dumps(self.outliers("--grouping", "2")))
+        self.command("answer", "photos", "clocks", "blank.png")
+        self.assertNotIn("blank.png", json.dumps(self.outliers("--grouping", "2")))
 
     def test_the_chosen_grouping_is_stored_and_changes_no_default(self):
         self.command("regroup", "photos", "--classes-from", "auto")

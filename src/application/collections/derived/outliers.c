@@ -208,10 +208,9 @@ size_t ica_outliers_count_junk(const struct ica_snapshot_images *images)
     return ica_junk_stands_out(n_junk, images->n) ? n_junk : 0;
 }
 
-/* Per image, `is_confirmed` if a user put it where it is, or said that it fits there. Junk that was
- * moved into a group is still junk. NULL when out of memory. */
-static struct ica_draft *find_answers(const struct ica_snapshot *snapshot, size_t grouping,
-                                      bool has_junk)
+/* Per image, `is_confirmed` if a user put it where it is, or said that it fits there. NULL when out
+ * of memory. */
+static struct ica_draft *find_answers(const struct ica_snapshot *snapshot, size_t grouping)
 {
     const struct ica_snapshot_images *images = snapshot->images;
     const int64_t *groups = snapshot->groups[grouping].groups;
@@ -221,10 +220,6 @@ static struct ica_draft *find_answers(const struct ica_snapshot *snapshot, size_
                                      images->numbers, images->n, answers)) {
         free(answers);
         return NULL;
-    }
-    for (size_t i = 0; i < images->n && has_junk; i++) {
-        answers[i].is_confirmed &=
-            groups[i] == ICA_NO_CLUSTER || !ica_quality_is_junk(&images->items[i].quality);
     }
     for (size_t d = 0; d < snapshot->decisions->n; d++) {
         const struct ica_decision *decision = &snapshot->decisions->items[d];
@@ -256,7 +251,7 @@ static enum ica_status select_top(const struct ica_outlier ratings[],
                                   size_t *n, struct ica_error *err)
 {
     bool has_junk = ica_outliers_count_junk(snapshot->images) > 0;
-    struct ica_draft *answers = find_answers(snapshot, query->grouping, has_junk);
+    struct ica_draft *answers = find_answers(snapshot, query->grouping);
     if (!answers) {
         return ica_error_nomem(err, "the outliers");
     }

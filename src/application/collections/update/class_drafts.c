@@ -3,11 +3,13 @@
  * The images that the user has confirmed before keep their classes. */
 #include "application/collections/update/grouping_steps.h"
 
+#include <stdlib.h>
 #include <string.h>
 #include <strings.h>
 
 #include "application/collections/derived/folder_labels.h"
 #include "application/runs/learnt_classes.h"
+#include "domain/collection/classes.h"
 #include "domain/themes/contents.h"
 
 /* The arrays have a row for each image of the snapshot. */
@@ -83,6 +85,14 @@ static void copy_empty_categories(const struct drafting *self, const struct ica_
     }
 }
 
+/* The same for a name that does not last. ICA_NO_CLUSTER when out of memory. */
+static int64_t add_label(const struct drafting *self, const char *label)
+{
+    size_t size = strlen(label) + 1;
+    char *name = ica_scratch_array(self->memory, size, 1);
+    return name ? add_class(self, memcpy(name, label, size)) : ICA_NO_CLUSTER;
+}
+
 static enum ica_status copy_labels(const struct drafting *self, struct ica_error *err)
 {
     const struct ica_class_sorting *sorting = self->sorting;
@@ -93,11 +103,7 @@ static enum ica_status copy_labels(const struct drafting *self, struct ica_error
                                                        sorting->snapshot, sorting->monitor, err);
     status = status ? status : ica_classes_find(&classes, &dataset, ICA_CLASSES_KEPT, err);
     for (size_t c = 0; c < classes.n && !self->memory->failed; c++) {
-        size_t size = strlen(classes.names[c]) + 1;
-        char *name = ica_scratch_array(self->memory, size, 1);
-        if (name) {
-            (void)add_class(self, memcpy(name, classes.names[c], size));
-        }
+        (void)add_label(self, classes.names[c]);
     }
     for (size_t i = 0; i < dataset.n && !status; i++) {
         int64_t c = ica_class_number(&classes, dataset.samples[i].label);
@@ -210,5 +216,85 @@ enum ica_status ica_classes_draft(struct ica_class_sorting *sorting, struct ica_
     if (!status && draft) {
         keep_answers(&self, old, has_names && ica_grouping_is_by_category(all[old].settings));
     }
+    return status || !memory->failed ? status : ica_error_nomem(err, "the classes");
+}
+
+/* ---- Images that arrive later ---- */
+
+/* A folder leads to the class that it began as, whatever that is called now, or else to the one
+ * that has its name. */
+static int64_t class_of_label(const struct drafting *self, const struct ica_class classes[],
+                              size_t n, const char *label)
+{
+    int64_t id = ica_category_find(&self->sorting->out, label);
+    for (size_t c = 0; c < n && id == ICA_NO_CLUSTER; c++) {
+        id = strcmp(classes[c].name, label) == 0 ? classes[c].id : id;
+    }
+    return id != ICA_NO_CLUSTER ? id : add_label(self, label);
+}
+
+static int compare_drafts(const void *a, const void *b)
+{
+    const struct ica_draft *left = a;
+    const struct ica_draft *right = b;
+    return (left->image > right->image) - (left->image < right->image);
+}
+
+static enum ica_status add_drafts(const struct drafting *self, const bool has_draft[],
+                                  struct ica_error *err)
+{
+    const struct ica_snapshot *snapshot = self->sorting->snapshot;
+    struct ica_grouping *out = &self->sorting->out;
+    struct ica_class *classes = NULL;
+    size_t n_classes = ica_classes_list(snapshot->decisions, out, self->memory, &classes);
+    struct ica_dataset dataset = {0};
+    enum ica_status status = ica_corrected_labels_find(&dataset, self->sorting->collections,
+                                                       snapshot, self->sorting->monitor, err);
+    for (size_t i = 0; i < dataset.n && !status; i++) {
+        if (!has_draft[i]) {
+            const char *label = dataset.samples[i].label;
+            bool has_label = *label && !dataset.samples[i].omission;
+            self->drafts[out->n_drafts++] = (struct ica_draft){
+                snapshot->images->numbers[i],
+                has_label ? class_of_label(self, classes, n_classes, label) : ICA_NO_CLUSTER,
+                false};
+        }
+    }
+    qsort(self->drafts, out->n_drafts, sizeof *self->drafts, compare_drafts);
+    ica_dataset_clear(&dataset);
+    return status;
+}
+
+enum ica_status ica_classes_draft_new_images(struct ica_class_sorting *sorting,
+                                             struct ica_scratch *memory, struct ica_error *err)
+{
+    struct ica_grouping *out = &sorting->out;
+    if (ica_grouping_draft(out->settings) != ICA_DRAFT_OF_LABELS) {
+        return ICA_OK;
+    }
+    size_t n = sorting->snapshot->images->n;
+    bool *has_draft = ica_scratch_array(memory, n, sizeof *has_draft);
+    const struct drafting self = {
+        sorting, memory,
+        ica_scratch_array(memory, out->n_texts + ICA_MAX_LEARNT_CLASSES, sizeof *self.texts),
+        .drafts = ica_scratch_array(memory, out->n_drafts + n, sizeof *self.drafts)};
+    if (memory->failed) {
+        return ica_error_nomem(err, "the classes");
+    }
+    size_t n_drafted = 0;
+    for (size_t k = 0; k < out->n_drafts; k++) {
+        size_t i = ica_snapshot_find_image(sorting->snapshot, out->drafts[k].image);
+        self.drafts[k] = out->drafts[k];
+        if (i != SIZE_MAX) {
+            has_draft[i] = true;
+            n_drafted++;
+        }
+    }
+    for (size_t t = 0; t < out->n_texts; t++) {
+        self.texts[t] = out->texts[t];
+    }
+    out->texts = self.texts;
+    out->drafts = self.drafts;
+    enum ica_status status = n_drafted < n ? add_drafts(&self, has_draft, err) : ICA_OK;
     return status || !memory->failed ? status : ica_error_nomem(err, "the classes");
 }

@@ -106,8 +106,9 @@ enum ica_status ica_classes_sort(struct ica_class_sorting *self, struct ica_erro
     struct ica_grouping *out = &self->out;
     struct ica_class_study study = {0};
     int64_t from = ica_grouping_classes_from(out->settings);
-    enum ica_status status =
-        from && out->is_due ? ica_classes_draft(self, &study.memory, err) : ICA_OK;
+    enum ica_status status = !from         ? ICA_OK
+                             : out->is_due ? ica_classes_draft(self, &study.memory, err)
+                                           : ica_classes_draft_new_images(self, &study.memory, err);
     out->is_due = false;
     out->answers_stamp = ica_classes_answers_stamp(snapshot->decisions, out);
     if (!from && out->answers_stamp && out->n_drafts == 0) {

@@ -113,6 +113,12 @@ struct ica_class_sorting {
 enum ica_status ica_classes_draft(struct ica_class_sorting *sorting, struct ica_scratch *memory,
                                   struct ica_error *err) ICA_MUST_CHECK;
 
+/* In classes that began as a dataset's labels, give new images their labels too; a new label starts
+ * a class. Otherwise like ica_classes_draft(). */
+enum ica_status ica_classes_draft_new_images(struct ica_class_sorting *sorting,
+                                             struct ica_scratch *memory,
+                                             struct ica_error *err) ICA_MUST_CHECK;
+
 /* Revise `out` and store it; its arrays are invalid afterwards. Fails like ica_grouping_put(). */
 enum ica_status ica_classes_sort(struct ica_class_sorting *self,
                                  struct ica_error *err) ICA_MUST_CHECK;
