@@ -761,6 +761,13 @@ export interface components {
             redoable: boolean;
             /** @description Whether it applies to the current first grouping. */
             holds: boolean;
+            /** @description The groups that a merge took, or the other class of `differ`. */
+            groups?: number[];
+            /**
+             * @description Present if the decision made its group.
+             * @enum {string}
+             */
+            into?: "new";
             /** @description Whether it is undone and redone with the decision before it, as one step. */
             continues: boolean;
         };
@@ -873,13 +880,13 @@ export interface components {
          * @description The kind of decision.
          * @enum {string}
          */
-        DecisionKind: "gather" | "name" | "describe" | "cover" | "hide" | "pin" | "distinct" | "keep" | "label" | "fits" | "cull" | "fine" | "theme" | "date" | "place" | "favourite" | "album-add" | "album-move" | "album-remove" | "album-name" | "album-delete" | "person-name" | "person-merge" | "person-distinct" | "person-remove" | "person-hide" | "person-cover" | "split" | "differ";
+        DecisionKind: "gather" | "name" | "describe" | "cover" | "hide" | "pin" | "distinct" | "keep" | "label" | "fits" | "cull" | "fine" | "theme" | "date" | "place" | "favourite" | "album-add" | "album-move" | "album-remove" | "album-name" | "album-delete" | "person-name" | "person-merge" | "person-distinct" | "person-remove" | "person-hide" | "person-cover" | "split" | "differ" | "doubt";
         Decisions: {
             /** @description Oldest first. */
             decisions: components["schemas"]["Decision"][];
         };
         NewDecision: {
-            /** @description `gather` puts images and whole groups into one group: a merge, a move or, with `into`, a split. In a grouping by category, gathered `images` are confirmed and never move again, and `text` names a new class; `split` makes the class `text` from `images` without confirming them, and `differ` says that `group` and `groups` are not the same class. `name`, `describe`, `cover`, `hide` and `pin` apply to a group. `hide` hides its images in every grouping, and also takes `images` without a group. `distinct` marks images as not duplicates of each other. `keep` keeps them and marks their other copies as redundant. `label` records whether their folder is right. `fits` confirms that outliers belong to their group. `cull` keeps images or sets them aside, according to `instead`. `fine` dismisses their quality flags. `theme` renames `theme` to `text`, which merges the two if that theme exists, or moves `group` to the theme `text`. `date` and `place` correct when and where `images` and the images of `groups` were taken; a job then updates the events. `favourite` marks `images` as favourites, which clean-up never suggests, and brings back those that are set aside. `album-add` appends `images` to `album`, or to a new album named `text`. `album-move` puts them before the image `before`, `album-remove` takes them out, `album-name` renames the album to `text`, and `album-delete` deletes it. */
+            /** @description `gather` puts images and whole groups into one group: a merge, a move or, with `into`, a split. In a grouping by category, gathered `images` are confirmed and never move again, and `text` names a new class; `split` makes the class `text` from `images` without confirming them, and `differ` says that `group` and `groups` are not the same class. `doubt` says that the classes of `images` are wrong, so that the review asks about them first. `name`, `describe`, `cover`, `hide` and `pin` apply to a group. `hide` hides its images in every grouping, and also takes `images` without a group. `distinct` marks images as not duplicates of each other. `keep` keeps them and marks their other copies as redundant. `label` records whether their folder is right. `fits` confirms that outliers belong to their group. `cull` keeps images or sets them aside, according to `instead`. `fine` dismisses their quality flags. `theme` renames `theme` to `text`, which merges the two if that theme exists, or moves `group` to the theme `text`. `date` and `place` correct when and where `images` and the images of `groups` were taken; a job then updates the events. `favourite` marks `images` as favourites, which clean-up never suggests, and brings back those that are set aside. `album-add` appends `images` to `album`, or to a new album named `text`. `album-move` puts them before the image `before`, `album-remove` takes them out, `album-name` renames the album to `text`, and `album-delete` deletes it. */
             kind: components["schemas"]["DecisionKind"];
             /**
              * @description The grouping that the group numbers refer to; 0 is the first.
@@ -978,12 +985,14 @@ export interface components {
                 /** @description Up to four images. */
                 examples: number[];
             }[];
-            /** @description Unconfirmed images, the most useful first. */
+            /** @description Unconfirmed images that are not set aside: the doubted ones, then the most useful. */
             questions: {
                 /** @description Its number. */
                 image: number;
                 /** @description Its class, if it fits one. */
                 group: number | null;
+                /** @description Whether a decision of the kind `doubt` lists it. */
+                doubted: boolean;
                 /** @description Up to three classes, the likeliest first. */
                 likely: {
                     /** @description The class. */

@@ -57,6 +57,19 @@ class Review(CollectionTest):
     def asked(self, query=""):
         return self.files(question["image"] for question in self.review(query)["questions"])
 
+    def test_doubted_images_come_first_and_set_aside_ones_are_not_asked(self):
+        self.begin(clocks=shots("clock"), mugs=shots("mug"))
+        last = self.files([self.review()["questions"][-1]["image"]])
+        self.decide("doubt", last)
+        first, second = self.review("&limit=2")["questions"]
+        self.assertEqual((self.files([first["image"]]), first["doubted"], second["doubted"]), (last, True, False))
+        self.assertEqual(self.asked(f"&group={self.id('clocks')}") | self.asked(f"&group={self.id('mugs')}"),
+                         (shots("clock") | shots("mug")) - last)
+        self.decide("gather", last, group=self.id("mugs"))
+        aside = self.files([self.review()["questions"][0]["image"]])
+        self.decide("cull", aside)
+        self.assertEqual(self.asked(), (shots("clock") | shots("mug")) - last - aside)
+
     def test_similar_images_follow_an_answer_unless_confirmed_or_hidden(self):
         self.begin(mixed=shots("clock") | shots("balloon") | shots("mushroom"), mugs=shots("mug"))
         before = self.classes()

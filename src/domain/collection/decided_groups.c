@@ -327,6 +327,7 @@ static bool apply_to_group(struct fold *fold, const struct ica_decision *decisio
     case ICA_DECISION_LABEL:
     case ICA_DECISION_CULL:
     case ICA_DECISION_FINE:
+    case ICA_DECISION_DOUBT:
     case ICA_DECISION_DATE:
     case ICA_DECISION_PLACE:
     case ICA_DECISION_FAVOURITE:

@@ -38,6 +38,7 @@ const struct ica_choice ica_decision_kinds[] = {
     {"favourite", ICA_DECISION_FAVOURITE},
     {"split", ICA_DECISION_SPLIT},
     {"differ", ICA_DECISION_DIFFER},
+    {"doubt", ICA_DECISION_DOUBT},
     {"album-add", ICA_DECISION_ALBUM_ADD},
     {"album-move", ICA_DECISION_ALBUM_MOVE},
     {"album-remove", ICA_DECISION_ALBUM_REMOVE},
@@ -56,8 +57,9 @@ bool ica_decision_has_group(enum ica_decision_kind kind)
 {
     return kind != ICA_DECISION_DISTINCT && kind != ICA_DECISION_KEEP &&
            kind != ICA_DECISION_LABEL && kind != ICA_DECISION_CULL && kind != ICA_DECISION_FINE &&
-           kind != ICA_DECISION_FAVOURITE && !ica_decision_is_correction(kind) &&
-           !ica_decision_is_about_album(kind) && !ica_decision_is_about_people(kind);
+           kind != ICA_DECISION_FAVOURITE && kind != ICA_DECISION_DOUBT &&
+           !ica_decision_is_correction(kind) && !ica_decision_is_about_album(kind) &&
+           !ica_decision_is_about_people(kind);
 }
 
 bool ica_decision_affects_groups(const struct ica_decision *decision)

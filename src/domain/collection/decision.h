@@ -39,6 +39,7 @@ enum ica_decision_kind {
     ICA_DECISION_FAVOURITE, /* the images are favourites; the text "" takes that back */
     ICA_DECISION_SPLIT,     /* start the class `text` with these images, without confirming them */
     ICA_DECISION_DIFFER,    /* the group is not the same class as those in `groups` */
+    ICA_DECISION_DOUBT,     /* the images' classes are wrong: ask about them first */
     /* In these, the group is an album: the number of the decision that made it. */
     ICA_DECISION_ALBUM_ADD,    /* append the images; a new album is named `text` */
     ICA_DECISION_ALBUM_MOVE,   /* put these members before the one witness, or else last */

@@ -226,16 +226,19 @@ json_t *ica_http_decision_json(const struct ica_decision *decision)
         decision->instead ? ica_json_integers(decision->instead, decision->n_images) : NULL;
     bool has_album = ica_decision_is_about_album(decision->kind);
     json_t *before = has_album && decision->n_witnesses ? json_integer(*decision->witnesses) : NULL;
-    return json_pack("{s:I, s:s, s:o, s:o*, s:o*, s:o, s:o*, s:s*, s:o, s:o, s:b, s:b, s:b, s:b}",
-                     "id", (json_int_t)decision->number, "kind",
-                     ica_choice_name(ica_decision_kinds, (int)decision->kind), "group",
-                     ica_json_id(has_album ? ICA_NO_CLUSTER : decision->group), "album",
-                     has_album ? json_integer(decision->group) : NULL, "before", before, "images",
-                     images, "instead", instead, "theme", decision->theme, "text",
-                     ica_json_text_or_null(decision->text), "decided_at",
-                     ica_json_time(decision->decided_s), "undone", (int)decision->is_undone,
-                     "redoable", (int)(decision->is_undone && !decision->is_past), "holds",
-                     (int)decision->holds, "continues", (int)decision->continues);
+    json_t *groups =
+        decision->n_groups ? ica_json_integers(decision->groups, decision->n_groups) : NULL;
+    return json_pack(
+        "{s:I, s:s, s:o, s:o*, s:o*, s:o, s:o*, s:s*, s:o, s:o, s:b, s:b, s:b, s:b, s:o*, s:s*}",
+        "id", (json_int_t)decision->number, "kind",
+        ica_choice_name(ica_decision_kinds, (int)decision->kind), "group",
+        ica_json_id(has_album ? ICA_NO_CLUSTER : decision->group), "album",
+        has_album ? json_integer(decision->group) : NULL, "before", before, "images", images,
+        "instead", instead, "theme", decision->theme, "text", ica_json_text_or_null(decision->text),
+        "decided_at", ica_json_time(decision->decided_s), "undone", (int)decision->is_undone,
+        "redoable", (int)(decision->is_undone && !decision->is_past), "holds", (int)decision->holds,
+        "continues", (int)decision->continues, "groups", groups, "into",
+        ica_decision_creates_group(decision) ? "new" : NULL);
 }
 
 json_t *ica_http_job_json(const struct ica_http_service *service, const struct ica_job *job)

@@ -37,8 +37,9 @@ static json_t *class_json(const struct ica_review *review, const struct ica_clas
                      (json_int_t)survey.n_confirmed, "examples", examples);
 }
 
-static json_t *question_json(const struct ica_review *review, size_t row)
+static json_t *question_json(const struct ica_review *review, size_t index)
 {
+    size_t row = review->questions.rows[index];
     const struct ica_guess *guess = &review->study.guesses[row];
     json_t *likely = json_array();
     for (size_t i = 0; i < ICA_N_LIKELY; i++) {
@@ -48,9 +49,9 @@ static json_t *question_json(const struct ica_review *review, size_t row)
                                             (double)guess->chances[i]));
         }
     }
-    return json_pack("{s:I, s:o, s:o}", "image", (json_int_t)ica_review_image(review, row), "group",
-                     ica_json_id(ica_class_study_group(&review->study, guess->label)), "likely",
-                     likely);
+    return json_pack("{s:I, s:o, s:o, s:b}", "image", (json_int_t)ica_review_image(review, row),
+                     "group", ica_json_id(ica_class_study_group(&review->study, guess->label)),
+                     "likely", likely, "doubted", (int)(index < review->n_doubted));
 }
 
 static json_t *review_json(const struct ica_review *review)
@@ -62,7 +63,7 @@ static json_t *review_json(const struct ica_review *review)
         ica_json_add(&classes, class_json(review, &review->classes[c]));
     }
     for (size_t i = 0; i < review->questions.n_rows; i++) {
-        ica_json_add(&questions, question_json(review, review->questions.rows[i]));
+        ica_json_add(&questions, question_json(review, i));
     }
     for (size_t i = 0; i < review->n_pairs; i++) {
         ica_json_add(&pairs, ica_json_integers(review->pairs[i].groups, 2));

@@ -100,6 +100,63 @@ static void find_pairs(struct ica_review *self)
     qsort(self->pairs, self->n_pairs, sizeof *self->pairs, compare_pairs);
 }
 
+/* Per image of the snapshot; NULL when out of memory. Classes that replace others take over their
+ * doubts. */
+static bool *find_doubted(struct ica_review *self, const struct ica_grouping *grouping)
+{
+    const struct ica_snapshot *snapshot = self->snapshot;
+    bool *is_doubted = ica_scratch_array(&self->study.memory, snapshot->images->n, sizeof(bool));
+    bool takes_all = ica_grouping_classes_from(grouping->settings) != 0;
+    int64_t scope = ica_grouping_scope(grouping);
+    for (size_t d = 0; d < snapshot->decisions->n && is_doubted; d++) {
+        const struct ica_decision *one = &snapshot->decisions->items[d];
+        bool counts = one->kind == ICA_DECISION_DOUBT && !one->is_undone &&
+                      (takes_all || one->scope == scope);
+        for (size_t k = 0; k < one->n_images && counts; k++) {
+            size_t i = ica_snapshot_find_image(snapshot, one->images[k]);
+            if (i != SIZE_MAX) {
+                is_doubted[i] = true;
+            }
+        }
+    }
+    return is_doubted;
+}
+
+/* An image that is set aside has had its answer. A doubted one comes first, and is not among the
+ * surest members of the class `only`. */
+static void choose_questions(struct ica_review *self, const struct ica_grouping *grouping,
+                             int32_t only, size_t limit)
+{
+    struct ica_class_study *study = &self->study;
+    const bool *is_doubted = find_doubted(self, grouping);
+    size_t *rows = ica_scratch_array(&study->memory, limit, sizeof *rows);
+    if (!is_doubted || !rows) {
+        return;
+    }
+    size_t n = 0;
+    size_t n_passed = 0;
+    for (size_t row = 0; row < study->lesson.n; row++) {
+        bool is_aside = self->snapshot->marks[study->images[row]].is_aside;
+        if (!is_confirmed(self, row) && (is_aside || is_doubted[study->images[row]])) {
+            n_passed++;
+            if (!is_aside && only == ICA_NONE_OF_THESE && n < limit) {
+                rows[n++] = row;
+            }
+        }
+    }
+    self->n_doubted = n;
+    self->questions = ica_questions_choose(&study->lesson, study->guesses, only, limit + n_passed,
+                                           &study->memory);
+    for (size_t k = 0; k < self->questions.n_rows && n < limit; k++) {
+        size_t image = study->images[self->questions.rows[k]];
+        if (!is_doubted[image] && !self->snapshot->marks[image].is_aside) {
+            rows[n++] = self->questions.rows[k];
+        }
+    }
+    self->questions.rows = rows;
+    self->questions.n_rows = n;
+}
+
 enum ica_status ica_review_make(struct ica_review *self, struct ica_collections *collections,
                                 const struct ica_snapshot *snapshot,
                                 const struct ica_review_query *query, struct ica_error *err)
@@ -130,10 +187,9 @@ enum ica_status ica_review_make(struct ica_review *self, struct ica_collections 
     adopt_shown(self, &snapshot->groups[index]);
     int32_t only = is_narrowed ? ica_class_study_label(study, query->group) : ICA_NONE_OF_THESE;
     size_t limit = is_narrowed && only == ICA_NONE_OF_THESE ? 0 : query->limit;
-    self->questions =
-        ica_questions_choose(&study->lesson, study->guesses, only, limit, &study->memory);
+    choose_questions(self, grouping, only, limit);
     self->pairs = ica_scratch_array(&study->memory, study->lesson.n_classes, sizeof *self->pairs);
-    if (!self->pairs) {
+    if (study->memory.failed) {
         return ica_error_nomem(err, "the questions");
     }
     find_pairs(self);

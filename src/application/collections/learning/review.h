@@ -25,6 +25,8 @@ struct ica_review {
     int64_t grouping;
     struct ica_class_study study; /* its guesses have the labels that are shown */
     struct ica_questions questions;
+    size_t
+        n_doubted; /* so many questions, the first ones, are about images that a user has doubted */
     struct ica_class *classes; /* without the hidden ones */
     size_t n_classes;
     struct ica_class_pair *pairs; /* classes that may be the same, the likeliest first */
