@@ -5,7 +5,8 @@ import assert from "node:assert/strict";
 import { afterEach, test } from "node:test";
 
 import { KeptCollection } from "../../web/js/collection/kept-collection.js";
-import { readGroup } from "../../web/js/collection/kept-state.js";
+import { lastStep, readGroup } from "../../web/js/collection/kept-state.js";
+import { Review } from "../../web/js/collection/review.js";
 import { exportZipParts } from "../../web/js/export/export.js";
 
 const realFetch = globalThis.fetch;
@@ -30,9 +31,9 @@ class SmallServer {
     return `"${this.revision}"`;
   }
 
-  decide({ kind, group = null, images = [], text = null }) {
+  decide({ kind, group = null, groups, images = [], text = null, continues = false }) {
     this.revision++;
-    this.decisions.push({ id: this.revision, kind, group, images, text, undone: false,
+    this.decisions.push({ id: this.revision, kind, group, groups, images, text, continues, undone: false,
       redoable: false, holds: true });
     if (kind === "name") {
       this.groups.find(({ id }) => id === group).named = text;
@@ -43,7 +44,7 @@ class SmallServer {
   }
 
   undo() {
-    this.decisions.findLast(({ undone }) => !undone).undone = true;
+    lastStep(this.decisions).forEach((one) => Object.assign(one, { undone: true, redoable: true }));
     return { revision: ++this.revision };
   }
 
@@ -62,6 +63,12 @@ class SmallServer {
     }
     if (path.includes("/ungrouped")) {
       return { images: [{ id: 6, description: "rabbit", theme: this.theme }] };
+    }
+    if (path.includes("/outliers")) {
+      return { images: [1, 2, 4].map((id) => ({ id, score: 0.5, group: 0, nearest: 4 })) };
+    }
+    if (path.includes("/jobs")) {
+      return { jobs: [] };
     }
     if (path.endsWith("/albums")) {
       return { albums: [] };
@@ -141,6 +148,7 @@ test("several groups are marked by one decision each, and read once", async () =
   server.asked = [];
   await collection.mark(["0", "4"], "pin", true);
   assert.deepEqual(server.decisions.map(({ kind, group }) => [kind, group]), [["pin", 0], ["pin", 4]]);
+  assert.deepEqual(server.decisions.map(({ continues }) => continues), [false, true]);
   assert.equal(server.asked.filter((one) => one.includes("/groups")).length, 1);
   assert.deepEqual(heard, ["pin"]);
 });
@@ -151,28 +159,73 @@ test("an undo passes a job's change, but not another user's edit", async () => {
   await collection.hide(["2"], true);
   server.revision++;
   await collection.undo();
+  await collection.check();
   server.decide({ kind: "name", group: 4, text: "Wolves" });
   await collection.undo();
   assert.deepEqual(server.decisions.map(({ undone }) => undone), [false, true, false]);
   assert.deepEqual(heard, ["hide", "hide", "undo", "elsewhere", "changed"]);
 });
 
-test("a view's undo passes a job's change, but not another user's edit, even one that the page has loaded", async () => {
+test("a merge with a name is one step, also for a page that is opened later", async () => {
   const { collection } = await open();
-  const hide = (group) => server.decide({ kind: "hide", group }).revision;
-  const first = hide(0);
-  hide(4);
-  collection.catchUp();
+  await collection.rename("4", "Wolves");
+  await collection.merge(["4", "0"], "0", "Cats");
+  const later = await KeptCollection.open("c");
+  assert.deepEqual(later.lastAction, { kind: "merge", count: 2, title: "Cats", key: "0" });
+  await later.undo();
+  assert.deepEqual([later.lastAction.title, later.nextAction.kind], ["Wolves", "merge"]);
+});
+
+test("an edit follows another user's, unless they meet in a photo or a group", async () => {
+  const move = (images, group) => ({ kind: "gather", images, group });
+  for (const [theirs, edit, meet] of [
+    [move([1], 4), (page) => page.move(["2"], "4"), false],
+    [move([1], 4), (page) => page.move(["1"], "unclustered"), true],
+    [move([1], 4), (page) => page.rename("4", "Wolves"), true],
+    [{ kind: "gather", group: 0, groups: [4] }, (page) => page.move(["6"], "4"), true],
+    [{ kind: "name", group: 4, text: "Wolves" }, (page) => page.rename("0", "Tigers"), false],
+    [{ kind: "hide", images: [1] }, (page) => page.hide(["2"], true), false],
+    [{ kind: "hide", images: [1] }, (page) => page.toggleFavourite(["1"]), true]]) {
+    const { collection, heard } = await open();
+    server.decide(theirs);
+    await edit(collection);
+    assert.deepEqual([heard.includes("changed"), server.decisions.length], [meet, meet ? 1 : 2], `${JSON.stringify(theirs)} ${edit}`);
+  }
+});
+
+test("a step never takes in another user's decision that comes between its own", async () => {
+  const { collection } = await open();
+  globalThis.fetch = (path, how) => server.fetch(path, how).finally(() =>
+    how.method === "POST" && server.decisions.length === 1 && server.decide({ kind: "hide", images: [6] }));
+  await collection.mark(["0", "4"], "pin", true);
+  assert.deepEqual(server.decisions.map(({ kind, continues }) => [kind, continues]), [["pin", false], ["hide", false], ["pin", false]]);
+});
+
+test("no edit goes into own groups that have been replaced", async () => {
+  const { collection, heard } = await open({ stops: [{ id: 2, settings: { classes_from: "1" } }] });
+  server.stops.push({ id: 3, settings: { classes_from: "2" } });
   server.revision++;
-  await collection.undoForView();
-  hide(4); // another user
-  await collection.follow({ id: "j", state: "done" });
-  assert.equal(collection.state.decisions.length, 3);
-  await assert.rejects(collection.undoForView(), { code: "changed" });
-  await assert.rejects(collection.undoForView(first), { code: "changed" });
-  server.undo();
-  await collection.undoForView(first);
-  assert.deepEqual(server.decisions.map(({ undone }) => undone), [true, true, true]);
+  await collection.move(["1"], "4");
+  assert.deepEqual([server.decisions, heard.at(-1), collection.grouping.id], [[], "changed", 3]);
+});
+
+test("a review's answer and undo pass a job, but not another user's answer, even one that the page has loaded", async () => {
+  const { collection, heard } = await open();
+  const review = await new Review(collection).refresh();
+  const { seen } = review;
+  const answer = (image) => review.decide({ decision: { kind: "gather", group: 4, images: [image] }, words: "" }, seen);
+  await answer(1);
+  server.revision++;
+  await review.undo();
+  await answer(1);
+  server.decide({ kind: "gather", group: 0, images: [2] });
+  await collection.check();
+  assert.deepEqual(heard, ["elsewhere"]);
+  await assert.rejects(answer(2), { code: "changed" });
+  await assert.rejects(review.undo(), { code: "changed" });
+  await answer(4);
+  assert.deepEqual(server.decisions.map(({ images, undone }) => [...images, undone]), [[1, true], [1, false], [2, false], [4, false]]);
+  assert.equal(review.steps.length, 2);
 });
 
 test("an edit passes a job's change, unless that changed one of its groups", async () => {
@@ -181,11 +234,12 @@ test("an edit passes a job's change, unless that changed one of its groups", asy
   server.groups.push({ id: 8, name: "hens", members: [8, 9] });
   server.revision++;
   await collection.merge(["0", "4"]);
+  await collection.check();
   server.groups[2].members = [9, 10];
   server.revision++;
   await collection.merge(["0", "8"]);
   assert.deepEqual(server.decisions.map(({ kind }) => kind), ["gather"]);
-  assert.deepEqual(heard, ["merge", "elsewhere", "changed"]);
+  assert.deepEqual(heard, ["merge", "grown", "changed"]);
 });
 
 test("a job that ends between the decisions of one edit does not leave it half done", async () => {
@@ -208,11 +262,10 @@ test("a collection can be renamed during its import, whose new groups are then s
 
 test("who comes late hears of it, sees the newest groups, and can decide anew", async () => {
   const { collection, heard } = await open();
-  server.decide({ kind: "name", group: 4, text: "Wolves" });
+  server.decide({ kind: "name", group: 0, text: "Lions" });
   await collection.rename("0", "Tigers");
   assert.deepEqual(heard, ["elsewhere", "changed"]);
-  assert.equal(collection.cluster("4").title, "Wolves");
-  assert.equal(collection.cluster("0").title, "Cats");
+  assert.equal(collection.cluster("0").title, "Lions");
   await collection.rename("0", "Tigers");
   assert.equal(collection.cluster("0").title, "Tigers");
 });

@@ -119,7 +119,7 @@ test("a typed name fits the server's limit and ends with a whole character", () 
 });
 
 test("a collection's decisions about themes are told like the page's own edits", () => {
-  const told = (group) => actionOf({ kind: "theme", group, images: [], text: "Pets" }, () => "Poodles");
+  const told = (group) => actionOf([{ kind: "theme", group, images: [], text: "Pets" }], () => "Poodles");
   assert.deepEqual([told(null).kind, told(null).title], ["rename", "Pets"]);
   assert.deepEqual([told(3).kind, told(3).title, told(3).count], ["moveToTheme", "Pets", 1]);
 });

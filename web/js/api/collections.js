@@ -47,7 +47,8 @@ import { ApiError, info, problem } from "./client.js";
  *   person?: number, other?: number, faces?: number[], album?: number, before?: number, follow?: boolean,
  *   continues?: boolean, last_image?: number, witnesses?: number[], group_size?: number}} Decision
  * @typedef {{id: number, kind: string, group: number|null, images: number[], text: string|null,
- *   instead?: number[], album?: number, undone: boolean, redoable: boolean, holds: boolean, continues: boolean}} MadeDecision
+ *   groups?: number[], into?: "new", instead?: number[], album?: number, theme?: string,
+ *   undone: boolean, redoable: boolean, holds: boolean, continues: boolean}} MadeDecision
  * @typedef {{revision: Revision, group: number|null, followers?: {image: number}[], files?: MoveOutcome}} Decided
  * @typedef {{file: Blob, name: string, sidecar?: {file: Blob, path: string}}} NamedFile an image, and its
  *   XMP file
@@ -264,7 +265,7 @@ export const redo = (id, revision) => ask(pathOf(id, "redo"), { method: "POST", 
 // ---- Classes ----
 
 /**
- * @typedef {{image: number, likely: {group: number, chance?: number}[], now?: number|null}} ClassQuestion
+ * @typedef {{image: number, likely: {group: number, chance?: number}[], now?: number|null, doubted?: boolean}} ClassQuestion
  *   The page adds `now`, the present group of a likely error.
  * @typedef {{images: number, confirmed: number, errors_left: number|null, unsorted: number, questions: ClassQuestion[],
  *   classes: {id: number, name: string, size: number, confirmed: number, examples: number[]}[], pairs: number[][]}} ClassReview

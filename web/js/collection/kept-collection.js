@@ -7,9 +7,10 @@ import { nameOfPlace } from "../insight/places.js";
 import { criterionOf, isByCategory, isOwn, withCriterion } from "./criterion.js";
 import { KeptContents } from "./kept-contents.js";
 import { readState } from "./kept-reading.js";
-import { actionOf, albumActionOf, lastDone, nextToRedo } from "./kept-state.js";
+import { actionOf, albumActionOf, lastStep, nextStep } from "./kept-state.js";
 import { granularityOf, groupingAtStop, settingsAtStop, stopsOf } from "./slider-stops.js";
-import { inGroup, namedGroupDecisions, renameAction } from "./themes.js";
+import { StepSender } from "./step-sender.js";
+import { renameAction } from "./themes.js";
 
 /**
  * @typedef {import("./kept-state.js").Action} Action
@@ -25,12 +26,13 @@ const AFTER_GROUPING = ["describing", "mapping"]; // stages of a job in which it
 /**
  * A "change" event. `kind` is an edit's kind, "undo", "redo", "level", "grown" after a job, "names"
  * if only descriptions changed, "decided" after a view's own decision, or "elsewhere" after another client's edit.
+ * `news` is what an edit has done that the log of decisions does not tell.
  */
 class CollectionEvent extends Event {
-  /** @param {string} kind */
-  constructor(kind) {
+  /** @param {string} kind @param {Partial<Action>} [news] */
+  constructor(kind, news) {
     super("change");
-    this.detail = { kind, keys: [] };
+    this.detail = { kind, keys: [], news };
   }
 }
 
@@ -46,10 +48,11 @@ export class KeptCollection extends KeptContents {
   justHidden = new Set();
   /** @type {Promise<unknown>} serialises edits */
   #queue = Promise.resolve();
-  /** @type {{decisions: number[], action: Action}|null} this page's last edit */
-  #lastEdit = null;
-  /** @type {number|undefined} the id of the last decision that a view made itself */
-  #viewDecision;
+  sender = new StepSender(this.state);
+  /** the sender's mark when the state was read */
+  seen = 0;
+  /** @type {api.MadeDecision|null} the last decision of others that an event has told of */
+  #announced = null;
   /** @type {number|null} the slider's stop while its groups are pending */
   #level = null;
   #timer = 0;
@@ -78,75 +81,72 @@ export class KeptCollection extends KeptContents {
   // ---- Edits ----
 
   get canUndo() {
-    return lastDone(this.state.decisions) !== undefined;
+    return lastStep(this.state.decisions).length > 0;
   }
 
   get canRedo() {
-    return nextToRedo(this.state.decisions) !== undefined;
+    return nextStep(this.state.decisions).length > 0;
   }
 
   get lastAction() {
-    return this.#actionOf(lastDone(this.state.decisions));
+    return this.#actionOf(lastStep(this.state.decisions));
   }
 
   get nextAction() {
-    return this.#actionOf(nextToRedo(this.state.decisions));
+    return this.#actionOf(nextStep(this.state.decisions));
   }
 
-  /** @param {api.MadeDecision|undefined} decision */
-  #actionOf(decision) {
-    if (decision?.kind === "place" && !decision.undone) { // Many towns share a name, so say which one it is.
+  /** @param {api.MadeDecision[]} step @returns {Action|null} */
+  #actionOf(step) {
+    const [decision] = step;
+    if (!decision) {
+      return null;
+    }
+    if (decision.kind === "place" && !decision.undone) { // Many towns share a name, so say which one it is.
       const place = this.images.get(String(decision.images[0])).record?.place;
       return { kind: "place", count: decision.images.length, title: place ? nameOfPlace(place) : "", key: null };
     }
-    if (decision?.kind.startsWith("album-")) {
-      return albumActionOf(decision, this.state.decisions);
-    }
-    return decision && this.#lastEdit?.decisions.includes(decision.id) ? this.#lastEdit.action
-      : actionOf(decision, (key) => this.cluster(key)?.title ?? "");
+    return decision.kind.startsWith("album-") ? albumActionOf(decision, this.state.decisions)
+      : actionOf(step, (key) => this.cluster(key)?.title ?? "");
   }
 
   /** Name a group; "" brings its description back. @param {string} key @param {string} name */
   rename(key, name) {
     const text = name.trim();
-    return this.#decide({ kind: "name", group: Number(key), ...(text && { text }) },
-      { kind: "rename" });
+    return this.#editGroups("rename", [{ kind: "name", group: Number(key), ...(text && { text }) }]);
   }
 
   /** @param {string[]} ids @param {string} target key of a group, "new" or "unclustered" */
   move(ids, target) {
-    const images = ids.map(Number);
     const into = target === "new" ? "new" : target === "unclustered" ? "none" : undefined;
-    const title = this.cluster(target)?.title; // The move may give the group another name.
-    return this.#decide({ kind: "gather", images, ...(into ? { into } : { group: Number(target) }) },
-      { kind: "move", count: ids.length, target, ...(title && { title }) });
+    return this.#editGroups("move", [{ kind: "gather", images: ids.map(Number), ...(into ? { into } : { group: Number(target) }) }]);
   }
 
-  /** @param {string[]} ids @param {string} name */
-  makeGroup(ids, name) {
-    const [gather, naming] = namedGroupDecisions(ids.map(Number), name);
-    const decisions = this.byCategory ? [{ ...gather, text: name }] : [gather, naming];
-    return this.#decide(decisions, { kind: "move", count: ids.length, title: name }, decisions.length);
+  /** @param {string[]} ids @param {string} text */
+  makeGroup(ids, text) {
+    return this.#editGroups("move", [{ kind: "gather", images: ids.map(Number), into: "new", text }]);
   }
 
-  /** Merge into a group that the user named, or else the largest. @param {string[]} keys @param {string} [into] overrules that */
-  merge(keys, into) {
+  /**
+   * Merge into a group that the user named, or else the largest.
+   * @param {string[]} keys @param {string} [into] overrules that @param {string} [text] the name of the result
+   */
+  merge(keys, into, text) {
     const groups = this.state.groups.filter(({ key }) => keys.includes(key))
       .sort((a, b) => Number(b.renamed) - Number(a.renamed) || b.ids.length - a.ids.length);
-    const [first, ...others] = new Set([into ?? groups[0]?.key, ...groups.map(({ key }) => key)].map(Number));
-    return this.#decide({ kind: "gather", group: first, groups: others },
-      { kind: "merge", count: keys.length });
+    const [group, ...others] = new Set([into ?? groups[0]?.key, ...groups.map(({ key }) => key)].map(Number));
+    return this.#editGroups("merge", [{ kind: "gather", group, groups: others }, ...text ? [{ kind: "name", group, text }] : []]);
   }
 
   /** Using another theme's name merges the two. @param {string} theme @param {string} text */
   renameTheme(theme, text) {
-    return this.#decide({ kind: "theme", theme, text }, renameAction(this.themes, text));
+    const news = renameAction(this.themes, text);
+    return this.#editGroups(news.kind, [{ kind: "theme", theme, text }], news);
   }
 
   /** The theme may be a new one. @param {string[]} keys @param {string} text */
   moveToTheme(keys, text) {
-    return this.#decide(keys.map((key) => ({ kind: "theme", group: Number(key), text })),
-      { kind: "moveToTheme", count: keys.length, title: text }, keys.length);
+    return this.#editGroups("moveToTheme", keys.map((key) => ({ kind: "theme", group: Number(key), text })));
   }
 
   /**
@@ -160,30 +160,29 @@ export class KeptCollection extends KeptContents {
   /** @param {string} id */
   setCover(id) {
     const group = Number(this.clusterOf(id));
-    return this.#decide({ kind: "cover", group, images: [Number(id)] }, { kind: "cover" });
+    return this.#editGroups("cover", [{ kind: "cover", group, images: [Number(id)] }]);
   }
 
   /** @param {string[]} keys @param {"pin"|"hide"} kind @param {boolean} on */
   mark(keys, kind, on) {
-    return this.#decide(keys.map((key) => ({ kind, group: Number(key), on })),
-      { kind: on ? kind : `un${kind}` });
+    return this.#editGroups(on ? kind : `un${kind}`, keys.map((key) => ({ kind, group: Number(key), on })));
   }
 
   /** Identical copies go along, since they show the same. @param {string[]} ids @param {boolean} on */
   hide(ids, on) {
-    return this.#decideAnyway(on ? "hide" : "unhide", async () =>
+    return this.#edit(on ? "hide" : "unhide", async () =>
       ({ kind: "hide", images: await api.withIdentical(this.id, ids.map(Number)), on }));
   }
 
   /** Make all of these favourites, or none if all are. @param {string[]} ids */
   toggleFavourite(ids) {
-    return this.#decideAnyway("favourite",
+    return this.#edit("favourite",
       () => ({ kind: "favourite", images: ids.map(Number), on: !ids.every((id) => this.isFavourite(id)) }));
   }
 
   /** @param {"remove"|"cover"} kind @param {number} person @param {number[]} faces */
   correctPerson(kind, person, faces) {
-    return this.#decideAnyway(`person-${kind}`, () => ({ kind: `person-${kind}`, person, faces }));
+    return this.#edit(`person-${kind}`, () => ({ kind: `person-${kind}`, person, faces }));
   }
 
   /** @param {number|string} album an id, or a new album's name @param {string[]} ids */
@@ -191,7 +190,7 @@ export class KeptCollection extends KeptContents {
     if (typeof album === "string") {
       return this.#decideTyped({ kind: "album-add", text: album, images: ids.map(Number) });
     }
-    return this.#decideAnyway("album-add", async () => { // The message counts only those that are new to it.
+    return this.#edit("album-add", async () => { // The message counts only those that are new to it.
       const members = new Set((await api.album(this.id, album)).images);
       return { kind: "album-add", album, images: ids.map(Number).filter((image) => !members.has(image)) };
     });
@@ -219,141 +218,112 @@ export class KeptCollection extends KeptContents {
 
   /** @param {string} kind @param {Omit<api.Decision, "kind">} rest */
   #editAlbum(kind, rest) {
-    return this.#decideAnyway(kind, () => ({ kind, ...rest }));
+    return this.#edit(kind, () => ({ kind, ...rest }));
   }
 
   /**
-   * Send a decision that names no group, so it holds whatever has changed since the page last looked.
+   * Send a decision that names no group.
    * @param {string} kind @param {() => api.Decision|Promise<api.Decision>} make called when it is the decision's turn
+   * @param {{rejects?: boolean}} [how]
    */
-  #decideAnyway(kind, make) {
-    return this.#change(kind, async () => api.decide(this.id, api.ANY_REVISION, await make()));
+  #edit(kind, make, how) {
+    return this.#change(kind, async (seen) => {
+      await this.sender.decide([await make()], seen);
+    }, how);
   }
 
   /** The same for a decision with typed text. It rejects if it fails, so that its dialog can keep the text. @param {api.Decision} decision */
   #decideTyped(decision) {
-    return this.#change(decision.kind, () => api.decide(this.id, api.ANY_REVISION, decision), { rejects: true });
-  }
-
-  undo() {
-    return this.#undoOrRedo("undo", lastDone);
-  }
-
-  redo() {
-    return this.#undoOrRedo("redo", nextToRedo);
+    return this.#edit(decision.kind, () => decision, { rejects: true });
   }
 
   /**
-   * Undo or redo one decision, or all of this page's last edit.
-   * @param {"undo"|"redo"} direction
-   * @param {typeof lastDone} findNext
+   * Send a step about the groups that are shown. It is also refused if a job has changed their members.
+   * @param {string} kind @param {api.Decision[]} decisions @param {Partial<Action>} [news]
    */
-  #undoOrRedo(direction, findNext) {
-    return this.#change(direction, async (first) => {
-      const next = findNext(this.state.decisions);
-      const own = this.state.decisions
-        .filter(({ id, undone }) => this.#lastEdit?.decisions.includes(id) && undone === next?.undone);
-      let revision = first;
-      for (let left = next && own.includes(next) ? own.length : 1; left > 0; left--) {
-        const made = await this.#send((now) => api[direction](this.id, now), revision, () => this.#lastDecisions);
-        revision = made.revision;
-        if (this.#noteStranded(made)) {
-          return () => "decided"; // It is not all undone, so no message may say that it is.
-        }
-      }
-      return null;
+  #editGroups(kind, decisions, news) {
+    const grouping = this.grouping.id;
+    const keys = decisions.flatMap(({ group, groups = [] }) => [group, ...groups]).map(String);
+    const members = () => JSON.stringify(keys.map((key) => this.cluster(key)?.ids.slice().sort()));
+    const isOutdated = async () => {
+      const before = members();
+      await (this.sender.revision !== this.revision && this.#read());
+      return members() !== before;
+    };
+    return this.#change(kind, async (seen) => {
+      const { followers } = await this.sender.decide(decisions.map((decision) => ({ ...decision, grouping })), seen, isOutdated);
+      return { news: { ...news, followers } };
+    });
+  }
+
+  undo() {
+    return this.#change("undo", async (seen) => {
+      const made = await this.sender.turn("undo", seen);
+      return this.noteStranded(made) ? { shownAs: "decided" } : {}; // If it is not all undone, no message may say that it is.
+    });
+  }
+
+  redo() {
+    return this.#change("redo", async (seen) => {
+      await this.sender.turn("redo", seen);
     });
   }
 
   /** Tell of files that an undo could not move back. @param {api.Decided} made @returns {boolean} whether there are any */
-  #noteStranded({ files }) {
+  noteStranded({ files }) {
     return Boolean(files?.failed) && this.dispatchEvent(new CustomEvent("stranded", { detail: files }));
-  }
-
-  /**
-   * Send a request, and repeat it on a newer revision if what it relies on is unchanged. Jobs raise the revision
-   * too, which must not stop an edit. Another user's edit must.
-   * @param {(revision: api.Revision) => Promise<api.Decided>} request
-   * @param {api.Revision} revision
-   * @param {() => unknown} basis a signature of what the request relies on
-   * @returns {Promise<api.Decided>}
-   */
-  async #send(request, revision, basis) {
-    try {
-      return await request(revision);
-    } catch (error) {
-      if (error instanceof ApiError && error.code === "changed") {
-        const before = basis();
-        await this.#read();
-        if (this.revision !== revision && basis() === before) {
-          return this.#send(request, this.revision, basis);
-        }
-      }
-      throw error;
-    }
-  }
-
-  /** A signature of the log of decisions. */
-  get #lastDecisions() {
-    return [lastDone, nextToRedo].map((find) => find(this.state.decisions)?.id).join();
-  }
-
-  /**
-   * @param {api.Decision|api.Decision[]} decisions
-   * @param {Partial<Action> & {kind: string}} action
-   * @param {number} [together] how many of the decisions one undo takes back
-   */
-  #decide(decisions, action, together = 1) {
-    const grouping = this.grouping.id;
-    const keys = [decisions].flat().flatMap(({ group, groups = [] }) => [group, ...groups]).map(String);
-    const basis = () => JSON.stringify([this.#lastDecisions, keys.map((key) => this.cluster(key)?.ids.slice().sort())]);
-    return this.#change(action.kind, async (first) => {
-      let [revision, group] = [first, /** @type {number|null} */ (null)];
-      for (const decision of [decisions].flat()) {
-        const body = { ...inGroup(decision, group), grouping };
-        const made = await this.#send((now) => api.decide(this.id, now, body), revision, basis);
-        [revision, group] = [api.ANY_REVISION, made.group ?? group]; // An edit that has begun is finished.
-        Object.assign(action, made.followers && { followers: made.followers });
-      }
-      const key = group === null ? null : String(group);
-      return () => {
-        const made = lastDone(this.state.decisions);
-        const ids = this.state.decisions.filter(({ undone }) => !undone).slice(-together).map(({ id }) => id);
-        this.#lastEdit = made ? { decisions: ids, action: { count: made.images.length,
-          title: key === null ? "" : this.cluster(key)?.title ?? "", key, ...action } } : null;
-      };
-    });
   }
 
   /**
    * Queue a change, then reload the groups.
    * @param {string} kind
-   * @param {(revision: api.Revision) => Promise<any>} act may return a callback to run after the
-   *   reload, which may return another kind
+   * @param {(seen: number) => Promise<{news?: Partial<Action>, shownAs?: string}|void>} act shownAs: another kind for the event
    * @param {{rejects?: boolean}} [how] rejects: the caller tells of a failure, in place of the event "trouble"
    */
   #change(kind, act, { rejects = false } = {}) {
+    const { seen } = this;
     return this.#enqueue(async () => {
       try {
         const { hidden } = this.state;
-        const then = await act(this.#isPaused ? (await api.collection(this.id)).revision : this.revision);
+        const { news, shownAs = kind } = await act(seen) ?? {};
         await this.#read(this.grouping.id, this.state.boxes);
         this.justHidden = new Set([...this.state.hidden].filter((id) => !hidden.has(id)));
-        this.dispatchEvent(new CollectionEvent((typeof then === "function" && then()) || kind));
+        this.#announce(shownAs, news);
         if (REGROUPING.includes(kind)) {
           this.check().catch(() => {}); // a job may bring better names, or sort categories again
         }
       } catch (error) {
+        await this.#showConflict(error);
         if (rejects) {
           throw error;
-        }
-        if (error instanceof ApiError && error.code === "changed") {
-          await this.#read().catch(() => {}); // so that the user can retry
-          this.dispatchEvent(new CollectionEvent("elsewhere"));
         }
         this.#reportError(error);
       }
     });
+  }
+
+  /** After a conflict, show the current state, so that the user can decide anew. @param {unknown} error */
+  async #showConflict(error) {
+    if (error instanceof ApiError && error.code === "changed") {
+      await this.#read().catch(() => {});
+      this.#announce("grown");
+    }
+  }
+
+  /**
+   * Tell of a new state. Undo would take back another's step, so the user hears of that whichever reload brings it.
+   * @param {string} kind @param {Partial<Action>} [news]
+   */
+  #announce(kind, news) {
+    const other = this.sender.lastOfOthers;
+    const isElsewhere = other !== null && other !== this.#announced;
+    this.#announced = other;
+    if (!isElsewhere || !["grown", "names"].includes(kind)) {
+      this.dispatchEvent(new CollectionEvent(kind, news));
+    }
+    if (isElsewhere) {
+      this.dispatchEvent(new CollectionEvent("elsewhere", { undone: other.undone }));
+    }
   }
 
   /** @template T @param {() => Promise<T>} act @returns {Promise<T>} */
@@ -378,6 +348,8 @@ export class KeptCollection extends KeptContents {
     const [before, criterion] = [this.baseGrouping.id, criterionOf(this.grouping.settings)];
     this.images.learn([...records, ...await api.imagesByNumber(this.id, this.#outdatedBy(state))]);
     this.state = state;
+    this.sender.learn(state);
+    this.seen = this.sender.seen;
     if (this.baseGrouping.id !== before || criterionOf(this.grouping.settings) !== criterion) {
       this.dispatchEvent(new Event("grouping"));
     }
@@ -712,7 +684,7 @@ export class KeptCollection extends KeptContents {
     if (cut && cut.id === this.#awaited) {
       this.#level = this.#awaited = null;
     }
-    this.dispatchEvent(new CollectionEvent(cut ? "level" : this.#shape !== before ? kind : "names"));
+    this.#announce(cut ? "level" : this.#shape !== before ? kind : "names");
   }
 
   // ---- Other clients ----
@@ -722,14 +694,18 @@ export class KeptCollection extends KeptContents {
   }
 
   /**
-   * Queue the requests of a view that decides too often for a reload after each. Polling rests until `catchUp`.
+   * Queue the requests of a view that decides too often for a reload after each. Until `catchUp`, only the changes of
+   * others and of jobs cause one.
    * @template T @param {() => Promise<T>} act
    */
   withoutReload(act) {
     this.#isStale = false; // A reload that is queued already would miss this.
     return this.#enqueue(() => {
       this.#isPaused = true;
-      return act();
+      return act().catch(async (error) => {
+        await this.#showConflict(error);
+        throw error;
+      });
     });
   }
 
@@ -740,27 +716,10 @@ export class KeptCollection extends KeptContents {
       this.#enqueue(async () => {
         this.#isStale = this.#isPaused = false;
         await this.#read();
-        this.#viewDecision = lastDone(this.state.decisions)?.id;
-        this.dispatchEvent(new CollectionEvent("decided"));
+        this.#announce("decided");
       }).catch(() => {}); // `check` retries soon.
     }
     return this.#queue;
-  }
-
-  /**
-   * Undo a view's decision, unless another has followed it. The view's revision cannot tell: jobs raise it too.
-   * @param {number} [decision] its id, if the view knows it; otherwise the view's last decision
-   */
-  undoForView(decision) {
-    return this.#enqueue(async () => {
-      const { revision } = await api.collection(this.id);
-      if (lastDone(await api.decisions(this.id))?.id !== (decision || this.#viewDecision)) {
-        throw new ApiError("changed");
-      }
-      const made = await api.undo(this.id, revision);
-      this.#noteStranded(made);
-      return made;
-    });
   }
 
   /** An export must have the answers that are still on their way. */
@@ -771,7 +730,7 @@ export class KeptCollection extends KeptContents {
   /** Poll for other clients' changes and running jobs. */
   async check() {
     const work = await this.#enqueue(async () => {
-      if (this.isBusy || this.#isDeleted || this.#isPaused) {
+      if (this.isBusy || this.#isDeleted) {
         return null;
       }
       const jobs = await api.jobs(this.id);
@@ -782,11 +741,10 @@ export class KeptCollection extends KeptContents {
       }
       const { revision, background } = await api.collection(this.id);
       this.#noteBackground(background);
-      if (revision !== this.revision) {
-        const [before, shape] = [this.#lastDecisions, this.#shape];
+      if (revision !== (this.#isPaused ? this.sender.revision : this.revision) || this.seen !== this.sender.seen) {
+        const shape = this.#shape;
         await this.#read();
-        this.dispatchEvent(new CollectionEvent(this.#lastDecisions !== before && !this.#isStale ? "elsewhere"
-          : this.#shape === shape ? "names" : "grown"));
+        this.#announce(this.#shape === shape ? "names" : "grown");
       }
       return null;
     });

@@ -37,6 +37,12 @@ export const narrow = ({ groups, ungrouped }, { settings }, isShown) => ({
 });
 
 /**
+ * Undo and redo skip the decisions about people that the key may not see.
+ * @type {(log: api.MadeDecision[], collection: api.Collection, role: api.Role) => api.MadeDecision[]}
+ */
+export const undoable = (log, { people }, role) => log.filter(({ kind }) => role === "owner" || people || !kind.startsWith("person-"));
+
+/**
  * Read everything that the page shows, at one revision.
  * @param {string} id
  * @param {number} [wanted] a grouping's id. It falls back to the chosen one, the newest classes, and the first
@@ -53,8 +59,7 @@ export async function readState(id, wanted, { boxes = new Map(), ...how } = {}) 
       api.allGroups(id, { ...how, grouping: grouping.id }),
       api.allImages(id, { problem: true }, how), api.decisions(id, how), api.albums(id, how), api.access(id, how)]);
     if (revision === collection.revision || attempt === MAX_ATTEMPTS) {
-      // Undo and redo skip the decisions about people that the key may not see.
-      const decisions = log.filter(({ kind }) => role === "owner" || collection.people || !kind.startsWith("person-"));
+      const decisions = undoable(log, collection, role);
       const [culled, hidden] = [asideOf(decisions), new Set(hiddenNumbers.map(String))];
       const present = [...groups.flatMap(({ members }) => members), ...ungrouped];
       const aside = new Set(present.filter((image) => culled.has(image)).map(String));

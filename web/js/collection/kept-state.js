@@ -8,7 +8,7 @@ import { makeGroup } from "./group.js";
  * @typedef {ReturnType<typeof makeGroup> & {hidden: boolean, pinned: boolean, began: string, date: string,
  *   theme: string|null}} KeptGroup
  * @typedef {{kind: string, count: number, title: string, key: string|null, target?: string, album?: number,
- *   followers?: {image: number}[]}} Action
+ *   followers?: {image: number}[], undone?: boolean}} Action
  */
 
 /** @type {(group: ServerGroup) => KeptGroup} */
@@ -39,22 +39,22 @@ export function groupKeysOf(groups, others) {
 }
 
 /**
- * Converts a decision to an action for undo-bar.js.
- * @type {(decision: MadeDecision|undefined, titleOf: (key: string) => string) => Action|null}
+ * Converts a step to an action for undo-bar.js. A step that gathers images is told as that, whatever else it does.
+ * @type {(step: MadeDecision[], titleOf: (key: string) => string) => Action}
  */
-export function actionOf(decision, titleOf) {
-  if (!decision) {
-    return null;
-  }
-  const { kind, group, images, text } = decision;
+export function actionOf(step, titleOf) {
+  const { kind, group, groups = [], into, images, text } = step.find((one) => one.kind === "gather") ?? step[step.length - 1];
   const key = group === null ? null : String(group);
-  const title = kind === "name" && text ? text : key === null ? "" : titleOf(key);
-  const known = { count: images.length, title, key };
+  const name = step.find((one) => ["name", "gather", "split"].includes(one.kind) && one.text)?.text;
+  const known = { count: images.length, title: name ?? (key === null ? "" : titleOf(key)), key };
+  if (kind === "gather" && groups.length > 0) {
+    return { ...known, kind: "merge", count: new Set([group, ...groups]).size };
+  }
   if (kind === "gather" || kind === "split") {
-    return { ...known, kind: "move", ...(key === null && { target: "unclustered" }) };
+    return { ...known, kind: "move", ...(key === null ? { target: "unclustered" } : into && !name && { target: into }) };
   }
   if (kind === "theme") {
-    return { ...known, kind: key === null ? "rename" : "moveToTheme", count: 1, title: text ?? "" };
+    return { ...known, kind: key === null ? "rename" : "moveToTheme", count: step.length, title: text ?? "" };
   }
   const taken = !text && (kind === "hide" || kind === "pin" || kind === "favourite");
   return { ...known, kind: kind === "name" ? "rename" : taken ? `un${kind}` : kind };
@@ -98,8 +98,18 @@ export const narrowGroups = (groups, isShown) => groups.flatMap((group) => {
   return members.length === 0 ? [] : { ...group, members, cover: isShown(group.cover) ? group.cover : members[0] };
 });
 
-/** The decision that `undo` takes back. @type {(decisions: MadeDecision[]) => MadeDecision|undefined} */
+/** The last decision in force. @type {(decisions: MadeDecision[]) => MadeDecision|undefined} */
 export const lastDone = (decisions) => decisions.filter(({ undone }) => !undone).at(-1);
 
-/** The decision that `redo` repeats. @type {(decisions: MadeDecision[]) => MadeDecision|undefined} */
-export const nextToRedo = (decisions) => decisions.find(({ redoable }) => redoable);
+/** The decisions that `undo` takes back. @type {(decisions: MadeDecision[]) => MadeDecision[]} */
+export function lastStep(decisions) {
+  const done = decisions.filter(({ undone }) => !undone);
+  return done.slice(done.map(({ continues }) => !continues).lastIndexOf(true));
+}
+
+/** The decisions that `redo` repeats. @type {(decisions: MadeDecision[]) => MadeDecision[]} */
+export function nextStep(decisions) {
+  const open = decisions.filter(({ redoable }) => redoable);
+  const end = open.findIndex(({ continues }, i) => i > 0 && !continues);
+  return end < 0 ? open : open.slice(0, end);
+}

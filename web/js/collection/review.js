@@ -4,9 +4,12 @@
 import * as api from "../api/collections.js";
 import { ApiError } from "../api/client.js";
 import { capitalised } from "./group.js";
-import { lastDone } from "./kept-state.js";
 
-/** @typedef {{decision: api.Decision, words: string, question?: api.ClassQuestion, hasFailed?: boolean}} Step */
+/**
+ * @typedef {{decision: api.Decision, words: string, question?: api.ClassQuestion, doubted?: number[]}} Answer
+ *   words: what it does; doubted: the images that the user has unticked
+ * @typedef {Answer & {receipt?: import("./step-sender.js").Receipt}} Step it has a receipt once it is saved
+ */
 
 const MAX_ERRORS = 500;
 const QUESTIONS = 50; // asked for at a time
@@ -25,6 +28,8 @@ export class Review extends EventTarget {
   waiting = [];
   /** @type {Step[]} what can be undone */
   steps = [];
+  /** how much of others' work the questions reflect */
+  seen = 0;
   /** @type {api.ClassQuestion[]|undefined} the photos that are likely in the wrong group, the likeliest first */
   #errors;
   #collection;
@@ -41,7 +46,7 @@ export class Review extends EventTarget {
   get questions() {
     const answered = new Set(this.steps.flatMap(({ decision }) => (decision.kind !== "split" && decision.images) || []));
     const [errors, asked] = [this.#errors ?? [], this.state.questions];
-    const all = [...this.urgent, ...this.#isDraft ? [...asked, ...errors] : [...errors, ...asked]];
+    const all = [...this.urgent, ...asked.filter(({ doubted }) => doubted), ...this.#isDraft ? [...asked, ...errors] : [...errors, ...asked]];
     return all.filter(({ image }) => !answered.has(image) && !this.skipped.has(image) && answered.add(image));
   }
 
@@ -49,7 +54,8 @@ export class Review extends EventTarget {
   get doubts() {
     const { errors_left: estimate, classes, confirmed } = this.state;
     const owed = this.#isDraft && estimate === null ? Math.max(1, classes.length + TESTS - confirmed - this.waiting.length) - this.skipped.size : 0;
-    return this.questions.filter((question, i) => i < owed || (question.likely[0]?.chance ?? 0) < SURE || this.urgent.includes(question));
+    return this.questions.filter((question, i) => i < owed || question.doubted || (question.likely[0]?.chance ?? 0) < SURE
+      || this.urgent.includes(question));
   }
 
   /** Whether the groups learn, and began as the program's guess rather than as the user's folders. */
@@ -72,16 +78,21 @@ export class Review extends EventTarget {
     return this.state.classes.find(({ id }) => id === group);
   }
 
-  /** Resolves after all earlier answers are saved. */
-  refresh() {
-    return this.#collection.withoutReload(() => this.load());
+  /** Resolves after all earlier answers are saved. @param {{wholly?: boolean}} [how] wholly: the groups may be others now */
+  refresh({ wholly = false } = {}) {
+    return this.#collection.withoutReload(() => this.load(wholly));
   }
 
-  async load() {
-    const { id } = this.#collection;
+  async load(wholly = false) {
+    const { id, sender } = this.#collection;
+    const { seen } = sender;
+    const othersHaveEdited = seen !== this.seen;
     [this.state, this.#errors] = await Promise.all([
       this.learns ? api.review(id, { grouping: this.#grouping, limit: QUESTIONS + this.skipped.size }) : this.#readGroups(),
-      this.#errors ?? this.#readErrors()]);
+      (!wholly && !othersHaveEdited && this.#errors) || this.#readErrors()]);
+    this.steps = this.steps.filter(({ receipt }) => !receipt || !sender.isUndone(receipt));
+    this.urgent = othersHaveEdited ? [] : this.urgent; // They may be answered; if not, the server has them.
+    this.seen = seen;
     this.dispatchEvent(new Event("change"));
     return this;
   }
@@ -105,12 +116,14 @@ export class Review extends EventTarget {
   }
 
   /**
-   * Queue a decision. If it fails, its question is open again.
-   * @param {api.Decision} decision @param {string} words what it does @param {api.ClassQuestion} [question]
+   * Queue an answer. If it fails, its question is open again.
+   * @param {Answer} answer @param {number} seen the value of `seen` when its question was shown
    */
-  decide(decision, words, question) {
+  decide(answer, seen) {
+    const { sender } = this.#collection;
     /** @type {Step} */
-    const step = { decision, words, question };
+    const step = { ...answer };
+    const { decision, question, doubted = [] } = step;
     this.steps.push(step);
     this.waiting.push(step);
     return this.#collection.withoutReload(async () => {
@@ -119,14 +132,15 @@ export class Review extends EventTarget {
       const sent = known ? { kind: "gather", group: known.id, images: decision.images } : decision;
       const follow = (this.learns && this.waiting.length === 1) || "text" in sent;
       try {
-        const made = await api.decide(this.#collection.id, api.ANY_REVISION, { ...sent, grouping: this.#grouping, follow });
+        const made = await sender.decide([...doubted.length > 0 ? [{ kind: "doubt", images: doubted }] : [], { ...sent, follow }]
+          .map((one) => ({ ...one, grouping: this.#grouping })), seen);
+        step.receipt = sender.last;
         this.#errors = this.#errors?.filter(({ image }) => !made.followers?.some((one) => one.image === image));
         await (follow && this.load().catch(() => {})); // The answer is saved, and the earlier questions will do.
         return made;
       } catch (error) {
-        step.hasFailed = true;
         this.steps = this.steps.filter((other) => other !== step);
-        this.urgent.push(...question ? [question] : []);
+        this.urgent.push(...question && !(error instanceof ApiError && error.code === "changed") ? [question] : []);
         throw error;
       } finally {
         this.waiting.shift();
@@ -136,19 +150,18 @@ export class Review extends EventTarget {
 
   /** Take back the last step, unless a later decision was made elsewhere. Its question is the next one. */
   undo() {
-    const { id } = this.#collection;
     const step = /** @type {Step} */ (this.steps.pop());
-    const { kind, images } = step.decision;
+    const place = this.steps.length;
     this.urgent.unshift(...step.question ? [step.question] : []);
     return this.#collection.withoutReload(async () => {
-      if (!step.hasFailed) {
-        const last = lastDone(await api.decisions(id));
-        if (last?.kind !== kind || (images && !last.images.includes(images[0]))) {
-          throw new ApiError("changed");
-        }
-        await api.undo(id, api.ANY_REVISION);
-        await this.load();
+      try {
+        step.receipt && this.#collection.noteStranded(await this.#collection.sender.takeBack(step.receipt));
+      } catch (error) {
+        this.steps.splice(place, 0, step);
+        this.urgent = this.urgent.filter((question) => question !== step.question);
+        throw error;
       }
+      await this.load().catch(() => {});
     });
   }
 }

@@ -70,16 +70,3 @@ export function withThemes(document) {
     .map(({ name, groups }) => ({ description: name, clusters: groups.map(({ number }) => number) }));
   return themes.length > 0 ? { ...document, themes } : document;
 }
-
-/** Stands for the group that an earlier decision of the same edit made. */
-const MADE = -1;
-
-/**
- * The decisions that make a new, named group.
- * @type {(images: number[], name: string) => import("../api/collections.js").Decision[]}
- */
-export const namedGroupDecisions = (images, name) => [{ kind: "gather", images, into: "new" },
-  { kind: "name", group: MADE, text: name }];
-
-/** @type {<D extends {group?: number}>(decision: D, made: number|null) => D} */
-export const inGroup = (decision, made) => (decision.group === MADE ? { ...decision, group: made } : decision);

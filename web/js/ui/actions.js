@@ -230,11 +230,10 @@ export class Actions extends EventTarget {
     }
     const twin = collection.clusters.find((one) => one.key !== key && one.title && one.title.toLowerCase() === name.trim().toLowerCase());
     const merges = twin ? await askToMerge(twin.title, !collection.canReview) : false;
-    if (merges && collection.canReview) {
-      collection.merge([key, twin.key], twin.key);
+    if (merges) { // A typed name outlasts the merge; a class keeps its name anyway.
+      collection.merge([key, twin.key], twin.key, collection.canReview ? undefined : twin.title);
     } else if (merges !== null) {
-      await collection.rename(key, merges ? twin.title : name); // A typed name outlasts the merge.
-      merges && collection.merge([key, twin.key]);
+      await collection.rename(key, name);
     }
   }
 

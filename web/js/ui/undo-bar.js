@@ -45,6 +45,22 @@ function sentence({ kind, count, title, target }) {
 /** "Undo: Created the album “Beach”" */
 export const undoText = (action) => (action ? t("edit.undoWhat", { what: sentence(action) }) : t("edit.undo"));
 
+/**
+ * The step that a collection's change is about, and the words for it; null if there is none.
+ * @param {string} kind @param {object} [news] what it did, beyond what Undo knows
+ */
+export function storyOf(collection, kind, news) {
+  const undone = kind === "undo" || Boolean(news?.undone);
+  const step = undone ? collection.nextAction : collection.lastAction;
+  if (!step) {
+    return null;
+  }
+  const action = { ...step, ...news };
+  const did = sentence(action) + (action.followers?.length ? `. ${plural("review.followers", action.followers.length)}` : "");
+  const what = undone ? t("edit.undone", { what: did }) : did;
+  return { action, undone, text: kind === "elsewhere" ? t("kept.elsewhere", { what }) : what };
+}
+
 export class UndoBar extends HTMLElement {
   #actions;
   #text = element("span", { className: "dock-text" });
@@ -64,7 +80,7 @@ export class UndoBar extends HTMLElement {
     this.#actions = actions;
     this.className = "dock-bar success";
     this.hidden = true;
-    actions.collection.addEventListener("change", ({ detail: { kind } }) => this.tell(kind),
+    actions.collection.addEventListener("change", ({ detail: { kind, news } }) => this.tell(kind, news),
       { signal: actions.signal });
     this.addEventListener("pointerenter", () => clearTimeout(this.#timer));
     this.addEventListener("focusin", () => clearTimeout(this.#timer));
@@ -108,8 +124,8 @@ export class UndoBar extends HTMLElement {
     return isElsewhere ? () => location.assign(`#${collection.address}/albums/${album}`) : null;
   }
 
-  /** @param {string} kind of the collection's change */
-  tell(kind) {
+  /** @param {string} kind of the collection's change @param {object} [news] */
+  tell(kind, news) {
     const { collection } = this.#actions;
     if (kind === "names") {
       return;
@@ -125,14 +141,12 @@ export class UndoBar extends HTMLElement {
       say(plural("wall.groupCount", collection.clusters.length));
       return;
     }
-    const undone = kind === "undo";
-    const action = undone ? collection.nextAction : collection.lastAction;
-    if (!action) {
+    const story = storyOf(collection, kind, news);
+    if (!story) {
+      this.#close();
       return;
     }
-    const words = undone ? "edit.undone" : kind === "elsewhere" ? "kept.elsewhere" : null;
-    const what = sentence(action) + (action.followers?.length ? `. ${plural("review.followers", action.followers.length)}` : "");
-    const text = words ? t(words, { what }) : what;
+    const { action, undone, text } = story;
     this.dataset.does = undone ? "redo" : "undo";
     this.#text.textContent = text;
     this.#button.textContent = t(undone ? "edit.redo" : "edit.undo");

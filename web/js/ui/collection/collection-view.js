@@ -1,5 +1,6 @@
 // The base class of a collection's views: loading, decisions and messages.
 
+import { ApiError } from "../../api/client.js";
 import * as api from "../../api/collections.js";
 import { capitalised } from "../../collection/group.js";
 import { t } from "../../i18n.js";
@@ -55,8 +56,7 @@ export class CollectionView extends HTMLElement {
   #life = new AbortController();
   /** @type {Map<number, Image>} */
   #known = new Map();
-  /** @type {Promise<unknown>} serialises decisions */
-  #queue = Promise.resolve();
+  #seen = 0; // how much of others' work the view has loaded
   #exporting = new ExportProgress();
   selection = new Selection();
   /** Whether the view has the selection bar and the keys of the actions. */
@@ -172,6 +172,7 @@ export class CollectionView extends HTMLElement {
       this.append(element("p", { className: "view-empty view-waits" }, t("kept.looking")));
     }
     await this.attempt(async () => {
+      this.#seen = this.whole.sender.seen;
       await this.load();
       this.life.throwIfAborted();
       this.draw();
@@ -231,26 +232,31 @@ export class CollectionView extends HTMLElement {
       this.hasActions ? this.actions.dock.node : this.#dock);
   }
 
-  /**
-   * Send a decision. It refers to images, so it stays valid after other clients' changes.
-   * @param {import("../../api/collections.js").Decision} decision
-   */
+  /** @param {import("../../api/collections.js").Decision} decision */
   decide(decision) {
-    return this.change((id, revision) => this.client.decide(id, revision, decision));
+    const seen = this.#seen;
+    return this.#send(() => this.whole.sender.decide([decision], seen));
   }
 
   /** Like `decide`, for any request that makes a decision. @param {Change} request */
   change(request) {
-    const answer = this.#queue.then(() => this.#send(request));
-    this.#queue = answer.catch(() => {});
-    return answer;
+    const seen = this.#seen;
+    return this.#send(() => this.whole.sender.delegate(request, seen));
   }
 
-  /** @param {Change} request */
+  /** After a conflict, the view shows the current state. @param {() => Promise<Decided>} request */
   async #send(request) {
-    const answer = await request(this.collection.id, api.ANY_REVISION);
-    this.#hasChanged(answer);
-    return answer;
+    try {
+      const answer = await this.whole.withoutReload(request);
+      this.#hasChanged(answer);
+      return answer;
+    } catch (error) {
+      this.whole.catchUp();
+      if (error instanceof ApiError && error.code === "changed") {
+        this.reload();
+      }
+      throw error;
+    }
   }
 
   /** Save the files of set-aside images as a ZIP archive, which the user has asked for. @param {string[]} ids @param {string} title */
@@ -268,11 +274,15 @@ export class CollectionView extends HTMLElement {
   /** Undo the last decision and reload. @param {number} [decision] its id, if known */
   undo(decision) {
     return this.attempt(async () => {
-      const made = await this.whole.undoForView(decision);
-      if (made.files?.job) { // The files that have returned join the collection again.
-        await api.waitForJob(await api.job(made.files.job));
-      }
-      this.#hasChanged(made);
+      const { sender } = this.whole;
+      await this.#send(async () => {
+        const made = await sender.takeBack(decision ? { id: decision } : sender.last);
+        this.whole.noteStranded(made);
+        if (made.files?.job) { // The files that have returned join the collection again.
+          await api.waitForJob(await api.job(made.files.job));
+        }
+        return made;
+      });
       await this.reload();
     });
   }

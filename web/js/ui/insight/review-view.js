@@ -13,14 +13,16 @@ import { icon } from "../icons.js";
 import { say } from "../live.js";
 import { askClass, askToMerge } from "../move-dialog.js";
 import { askMyGroups } from "../my-groups.js";
-import { reportFailure } from "../notice-list.js";
+import { hasFailure, reportFailure } from "../notice-list.js";
 import { FOLLOWERS, keptPlace } from "../route.js";
 import { askName } from "../sheet.js";
 import { listenForKeys } from "../shortcuts.js";
+import { storyOf, undoText } from "../undo-bar.js";
 
 /**
  * @typedef {import("../../api/collections.js").ClassQuestion} Question
  * @typedef {import("../../api/collections.js").Decision} Decision
+ * @typedef {import("../../collection/review.js").Answer} Answer
  * @typedef {() => (HTMLElement|false)[]} Panel draws one question, with the classes' present names
  */
 
@@ -48,6 +50,9 @@ class ReviewView extends CollectionView {
   #group = -1; // the class of the grid
   /** @type {Panel|null} null while it is loading */
   #panel = null;
+  /** @type {number|null} the image that the panel asks about, if it is a single one */
+  #asked = null;
+  #seen = 0; // how much of others' work the panel reflects
   #turn = 0; // counts the panels, so that a late one is dropped
   /** @type {Map<number, HTMLImageElement>} */
   #photos = new Map();
@@ -69,7 +74,14 @@ class ReviewView extends CollectionView {
     listenForKeys({ "Ctrl+z": () => !document.querySelector("dialog[open]") && this.#undo() }, signal);
     addEventListener("keydown", (event) => this.#onKey(event), { signal });
     addEventListener("beforeunload", (event) => this.#review?.waiting.length && event.preventDefault(), { signal });
-    this.whole.addEventListener("change", () => !this.#review && this.ariaBusy !== "true" && this.reload(), { signal });
+    // The second click of a double click would answer the next question, which the user has not seen.
+    this.#body.addEventListener("click", (event) => {
+      if (event.detail > 1 && /** @type {Element} */ (event.target).closest("button, a")) {
+        event.preventDefault();
+        event.stopPropagation();
+      }
+    }, { signal, capture: true });
+    this.whole.addEventListener("change", (event) => this.#follow(/** @type {CustomEvent} */ (event).detail), { signal });
     this.whole.addEventListener("grouping", () => this.reload(), { signal });
     signal.addEventListener("abort", () => this.whole.catchUp());
   }
@@ -138,19 +150,44 @@ class ReviewView extends CollectionView {
 
   // ---- From one question to the next ----
 
+  /** Show what has changed outside this view. The question stays if it is still open. @param {{kind: string, news?: object}} change */
+  #follow({ kind, news }) {
+    const review = this.#review;
+    if (!review) {
+      this.ariaBusy !== "true" && this.reload();
+      return;
+    }
+    if (kind === "decided") {
+      this.#drawState();
+      return;
+    }
+    const story = ["undo", "elsewhere"].includes(kind) && storyOf(this.whole, kind, news);
+    story && this.#note(story.text);
+    const turn = this.#turn;
+    this.attempt(async () => {
+      await review.refresh({ wholly: true });
+      const isTicking = this.#body.querySelector("ic-virtual-grid") && review.classOf(this.#group) !== undefined;
+      if (turn !== this.#turn || review !== this.#review || !this.#panel || (isTicking && !hasFailure())) {
+        return;
+      }
+      const open = this.#tab === "images" && review.questions.find(({ image }) => image === this.#asked);
+      open ? this.#show(this.#imagePanel(open) ?? null) : this.#next();
+    });
+  }
+
   /** Update what surrounds the question, and preload the pictures of the next ones. */
   #drawState() {
     const { state: { images, confirmed, pairs, unsorted }, doubts, learns, steps } = this.#review;
     const questions = this.#questions;
     const step = steps.at(-1);
-    const undo = step ? t("edit.undoWhat", { what: step.words }) : t("edit.undo");
+    const undo = step ? t("edit.undoWhat", { what: step.words }) : undoText(this.whole.lastAction);
     this.#queues.draw({ doubtful: doubts.length }, "doubtful");
     this.#progress.textContent = [t("review.of", { name: criterionName(this.whole.grouping.settings) }),
       learns && t("review.confirmed", { confirmed, images })].filter(Boolean).join("\n");
     this.#tabs.hidden = !learns;
     [null, null, pairs.length, unsorted].forEach((count, i) => Object.assign(this.#tabs.children[i], { hidden: count === 0 && TABS[i] !== this.#tab,
       textContent: t(`review.tab.${TABS[i]}`) + (count ? ` (${count})` : ""), ariaPressed: TABS[i] === this.#tab }));
-    Object.assign(this.#undoButton, { disabled: !step, title: undo });
+    Object.assign(this.#undoButton, { disabled: !step && !this.whole.canUndo, title: undo });
     this.#photos = new Map(questions.slice(0, PRELOADED + 1).map(({ image }) => [image, this.#photoOf(image)]));
   }
 
@@ -166,6 +203,7 @@ class ReviewView extends CollectionView {
   /** @param {Panel|null} panel */
   #show(panel) {
     const wasChoosing = this.#body.querySelector("select:focus");
+    this.#seen = panel === this.#panel ? this.#seen : this.#review.seen;
     this.#panel = panel;
     this.ariaBusy = String(!panel);
     if (panel) {
@@ -204,11 +242,12 @@ class ReviewView extends CollectionView {
       : this.#tab === "pairs" ? this.#pairPanel() : this.#unsortedPanel();
   }
 
-  /** Resolves when it is saved or has failed. @param {Decision} decision @param {string} words @param {Question} [question] */
-  async #save(decision, words, question) {
+  /** Resolves when it is saved or has failed. @param {Answer} answer */
+  async #save(answer) {
+    const { words } = answer;
     const note = this.#note(words);
     try {
-      const { followers = [] } = await this.#review.decide(decision, words, question);
+      const { followers = [] } = await this.#review.decide(answer, this.#seen);
       if (followers.length > 0) {
         note.append(". ", element("a", { href: `#${this.whole.address}?group=${FOLLOWERS}`,
           onclick: () => this.whole.showFollowers(followers) }, plural("review.followers", followers.length)));
@@ -229,19 +268,28 @@ class ReviewView extends CollectionView {
 
   /** @param {Decision} decision @param {string} words @param {Question} [question] */
   #answer(decision, words, question) {
-    this.#save(decision, words, question);
+    this.#save({ decision, words, question });
     question ? this.#next() : this.#fetchNext();
   }
 
-  #undo() {
+  /** Before the steps of this visit come those of the collection, as in "Groups". */
+  async #undo() {
+    const { whole } = this;
     const step = this.#review?.steps.at(-1);
-    const note = this.#note(t(step ? "review.undone" : "edit.nothingToUndo"));
-    if (step) {
-      this.#review.undo().catch((error) => {
-        note.remove();
-        reportFailure(error, { what: t("review.failed", { what: t("edit.undo") }) });
-      });
-      step.question ? this.#next("images") : this.#fetchNext();
+    if (!step) {
+      whole.canUndo && !whole.isReadOnly ? whole.undo() : this.#note(t("edit.nothingToUndo"));
+      return;
+    }
+    this.#last.replaceChildren();
+    const undone = this.#review.undo();
+    this.#review.steps.length === 0 && whole.catchUp(); // Its last step may be the one that is undone now.
+    step.question ? this.#next("images") : this.#fetchNext();
+    try {
+      await undone;
+      this.#last.hasChildNodes() || this.#note(t("review.undone"));
+    } catch (error) {
+      reportFailure(error, { what: t("review.failed", { what: t("edit.undo") }) });
+      step.question?.image === this.#asked && this.#next();
     }
   }
 
@@ -288,7 +336,7 @@ class ReviewView extends CollectionView {
       if (twin) {
         await askToMerge(twin.name) && this.#merge(twin.id, group);
       } else if (text && text !== this.#nameOf(group)) {
-        await this.#save({ kind: "name", group, text }, t("edit.renamed", { title: text }));
+        await this.#save({ decision: { kind: "name", group, text }, words: t("edit.renamed", { title: text }) });
         turn === this.#turn && this.#show(this.#panel);
       }
     }, { title, "aria-label": title, ...(hasKey && { "aria-keyshortcuts": "F2" }) });
@@ -336,9 +384,9 @@ class ReviewView extends CollectionView {
 
   // ---- The kinds of questions ----
 
-  /** @returns {Panel|undefined} */
-  #imagePanel() {
-    const [question] = this.#questions;
+  /** @param {Question} [question] @returns {Panel|undefined} */
+  #imagePanel(question = this.#questions[0]) {
+    this.#asked = question?.image ?? null;
     if (!question) {
       return undefined;
     }
@@ -376,12 +424,12 @@ class ReviewView extends CollectionView {
       return undefined;
     }
     this.#group = group;
-    const doubted = new Set(review.urgent.map(({ image }) => image));
-    const members = (await this.client.review(this.whole.id, { grouping: this.whole.grouping.id, group, limit: GRID_IMAGES + doubted.size }))
-      .questions.filter(({ image }) => !doubted.has(image)).slice(0, GRID_IMAGES);
-    const { grid, submit } = await this.#ticks(members.map(({ image }) => image), "review.confirm", (images) => {
-      review.urgent.push(...members.filter(({ image }) => !images.includes(image)));
-      this.#answer({ kind: "gather", group, images }, t("review.answered", { title: `${this.#nameOf(group)} (${images.length})` }));
+    const members = (await this.client.review(this.whole.id, { grouping: this.whole.grouping.id, group, limit: GRID_IMAGES }))
+      .questions.map(({ image }) => image);
+    const { grid, submit } = await this.#ticks(members, "review.confirm", (images) => {
+      this.#save({ decision: { kind: "gather", group, images }, doubted: members.filter((image) => !images.includes(image)),
+        words: t("review.answered", { title: `${this.#nameOf(group)} (${images.length})` }) });
+      this.#fetchNext();
     });
     const open = (/** @type {number} */ id) => {
       this.#group = id;
