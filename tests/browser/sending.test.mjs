@@ -133,6 +133,7 @@ pageTest("only what is meant to be sent", () => `${server.url}#/c/${id}`, { widt
   await context.test("a scan says that it hid a locked photo", async () => {
     writeFileSync(join(photos.path, `${WIDE}.json`), '{"inLockedFolder": true}');
     await go("");
+    await client.waitForResults();
     await client.useSetting("kept.update");
     await page.locator("ic-notices").getByText(plural("error.reason.private", 1)).waitFor();
   });

@@ -45,7 +45,7 @@ export class CollectionList extends HTMLElement {
         ...this.#collections.map((one) => this.#item(one)))] : []));
   }
 
-  /** @param {api.Summary & {covers?: number[]}} collection */
+  /** @param {api.Summary & {covers?: number[], shown_images?: number}} collection */
   #item({ id, name, images, shown_images: shown = images, folder, role, owner, covers = [] }) {
     const facts = [plural("wall.photos", shown), owner?.name, (role === "view" || role === "read") && t("kept.readOnly")];
     return element("li", { className: "collection" },

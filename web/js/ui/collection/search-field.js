@@ -7,7 +7,7 @@ import { listsOf } from "../albums/lists.js";
 import { element } from "../element.js";
 import { icon } from "../icons.js";
 
-/** @typedef {{sign: "image"|"place"|"calendar"|"heart"|"play"|"album"|"options", text: string, open?: () => void}} Suggestion */
+/** @typedef {{sign: "image"|"place"|"calendar"|"heart"|"hide"|"play"|"album"|"options", text: string, open?: () => void}} Suggestion */
 
 const PER_KIND = 3;
 
