@@ -129,6 +129,9 @@ pageTest("groups become classes, which are reviewed and sort new photos", () => 
 
     // The image that is unticked in the grid is the next question.
     await openTab("grid");
+    await page.waitForURL(/mode=grid/);
+    await page.reload();
+    await view.getByRole("button", { name: t("review.tab.grid"), pressed: true }).waitFor();
     await check("the grid");
     const doubted = Number(await view.locator("[data-key]").first().getAttribute("data-key"));
     await view.getByRole("checkbox").first().uncheck();
@@ -180,7 +183,7 @@ pageTest("groups become classes, which are reviewed and sort new photos", () => 
     await page.reload();
     await client.card(groups.clock).locator(".card-open").click();
     await client.photos.locator(`[data-key="${mugs[0]}"]`).press("m");
-    await keyboard.type("mug\n");
+    await keyboard.type("my mug\n");
     await client.dock.getByText(plural("edit.moved", 1, { title: "my mug" })).waitFor();
     await client.useInGroup("edit.rename");
     await keyboard.type("My mug\n");

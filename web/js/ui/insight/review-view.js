@@ -14,7 +14,7 @@ import { say } from "../live.js";
 import { askClass, askToMerge } from "../move-dialog.js";
 import { askMyGroups } from "../my-groups.js";
 import { hasFailure, reportFailure } from "../notice-list.js";
-import { FOLLOWERS, keptPlace } from "../route.js";
+import { addressValues, FOLLOWERS, keptPlace, noteInAddress } from "../route.js";
 import { askName } from "../sheet.js";
 import { listenForKeys } from "../shortcuts.js";
 import { storyOf, undoText } from "../undo-bar.js";
@@ -34,6 +34,8 @@ const PART_EXAMPLES = 12;
 /** @type {Record<string, string>} */
 const KEY_SIGNS = { ArrowRight: "→", Backspace: "⌫", Enter: "↵", Delete: "Del" };
 
+const tabInAddress = () => TABS.find((tab) => tab === addressValues().get("mode")) ?? TABS[0];
+
 /** An estimate is never 100 %. @param {number} chance */
 const formatChance = (chance) => formatNumber(Math.min(chance, 0.99), { style: "percent" });
 
@@ -46,7 +48,7 @@ const tools = (...buttons) => element("div", { className: "view-tools" }, ...but
 
 class ReviewView extends CollectionView {
   #review = /** @type {Review} */ (/** @type {unknown} */ (null)); // until there are groups
-  #tab = TABS[0];
+  #tab = tabInAddress();
   #group = -1; // the class of the grid
   /** @type {Panel|null} null while it is loading */
   #panel = null;
@@ -73,6 +75,8 @@ class ReviewView extends CollectionView {
     const signal = this.life;
     listenForKeys({ "Ctrl+z": () => !document.querySelector("dialog[open]") && this.#undo() }, signal);
     addEventListener("keydown", (event) => this.#onKey(event), { signal });
+    addEventListener("hashchange", () => keptPlace()?.view === "review" && this.#review?.learns && this.#tab !== tabInAddress()
+      && this.#next(tabInAddress()), { signal });
     addEventListener("beforeunload", (event) => this.#review?.waiting.length && event.preventDefault(), { signal });
     // The second click of a double click would answer the next question, which the user has not seen.
     this.#body.addEventListener("click", (event) => {
@@ -96,6 +100,7 @@ class ReviewView extends CollectionView {
     const review = await new Review(whole).refresh();
     review.addEventListener("change", () => this.#drawState(), { signal: this.life });
     [this.#review, this.#panel] = [review, null];
+    this.#tab = review.learns ? this.#tab : TABS[0]; // Only groups that learn have the others.
     if (keptPlace()?.view === "labels" && !whole.mine && !whole.isReadOnly && (await whole.folderLabels()).labels > 1) {
       askMyGroups(groupingsOf(whole).starts, { from: "folders" }); // That former view checked the folders.
     } else if (review.doubts.length === 0 && !review.learns) {
@@ -185,6 +190,9 @@ class ReviewView extends CollectionView {
     this.#progress.textContent = [t("review.of", { name: criterionName(this.whole.grouping.settings) }),
       learns && t("review.confirmed", { confirmed, images })].filter(Boolean).join("\n");
     this.#tabs.hidden = !learns;
+    if (keptPlace()?.view === "review" && !this.life.aborted) {
+      noteInAddress({ mode: this.#tab === TABS[0] ? null : this.#tab });
+    }
     [null, null, pairs.length, unsorted].forEach((count, i) => Object.assign(this.#tabs.children[i], { hidden: count === 0 && TABS[i] !== this.#tab,
       textContent: t(`review.tab.${TABS[i]}`) + (count ? ` (${count})` : ""), ariaPressed: TABS[i] === this.#tab }));
     Object.assign(this.#undoButton, { disabled: !step && !this.whole.canUndo, title: undo });
