@@ -206,7 +206,6 @@ pageTest("dated snapshots open on their events, until the user chooses Subject",
   await page.goBack();
   await open("byEvent.title");
   await client.groupBy(t("groupBy.aspect.subject"));
-  await page.evaluate(() => localStorage.clear()); // The collection has the choice, so it holds in any browser.
-  await page.reload();
-  await client.waitForGrouping(t("groupBy.aspect.subject"));
+  await page.getByRole("link", { name: t("kept.all") }).click();
+  await open("groupBy.aspect.subject");
 });

@@ -152,7 +152,9 @@ export class GroupingAddress {
     }
     this.query = this.#queryNow;
     noteInAddress(values, isInGroups() ? groupsAddress : undefined);
-    keep(LAST, id, { ...values, chosen });
+    if (!this.#isUndecided) {
+      keep(LAST, id, { ...values, chosen });
+    }
     this.#onNoted();
   }
 }
