@@ -137,8 +137,9 @@ failureTest("broken files stand beside the good ones", {}, async (client, page) 
   await client.startAndWait();
   assert.deepEqual(client.answer.errors.map(({ file }) => file), ["broken.jpg"]);
   const errors = client.results.locator("[data-place=errors] li");
-  await eventually(async () => assert.equal(await errors.count(), 1));
-  assert.match(await errors.innerText(), /broken\.jpg[\s\S]*\w.*\./);
+  await eventually(async () => assert.equal(await errors.count(), 2));
+  await errors.filter({ hasText: "broken.jpg" }).getByText(t("error.reason.noPhoto")).waitFor();
+  await errors.filter({ hasText: "empty.png" }).waitFor();
   await assertFits(page, "errors");
 });
 

@@ -119,4 +119,16 @@ pageTest("photos are grouped by colour and by typed names", () => server.url, RE
     await other.waitForGrouping(t("mine.short"));
     await other.page.finish();
   });
+
+  await context.test("a name keeps its comma when names are added", async () => {
+    const titles = async () => (await client.groups()).map(({ title }) => title);
+    await client.rename((await client.groups()).find(({ title }) => title === "Balloons").key, "Balloons, round");
+    await eventually(async () => assert.ok((await titles()).includes("Balloons, round")));
+    await client.button("mine.again").click();
+    const names = await field.inputValue();
+    assert.match(names, /"Balloons, round"/);
+    await type(`${names}, Clocks`);
+    await eventually(async () => assert.ok((await titles()).includes("Clocks")));
+    assert.deepEqual((await titles()).filter((title) => /round/i.test(title)), ["Balloons, round"]);
+  });
 });
