@@ -103,7 +103,7 @@ pageTest("corrections outlast grouping again, added photos, another aspect, the 
     await page.reload();
     await client.waitForGrouping(t("groupBy.aspect.colour"));
     await waitForTotal(PHOTOS.length + 2);
-    await page.getByText("notes.pdf", { exact: true }).waitFor();
+    await page.locator(".errors li", { hasText: "notes.pdf" }).getByText(t("choose.why.type")).waitFor();
     await page.goBack();
     await assertCorrected();
 

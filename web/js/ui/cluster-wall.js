@@ -60,10 +60,10 @@ class Place {
 }
 
 function errorList(errors, images) {
-  return errors.map(({ file, reason }) => {
+  return errors.map(({ file, reason, code }) => {
     const image = images.get(file);
     return element("li", {}, picture(image), element("span", {},
-      element("b", {}, image?.path ?? file), fileReason(reason)));
+      element("b", {}, image?.path ?? file), code === "skipped" ? reason : fileReason(reason))); // the page words its own
   });
 }
 
