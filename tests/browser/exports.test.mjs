@@ -186,7 +186,8 @@ pageTest("the header's button gives every folder, and the dialog accounts for th
   const client = new Client(page);
   const files = samples(2);
   const all = [...files.map((path) => [`Camera/${names([path])[0]}`, readFileSync(path)]),
-    ["Screenshots/Screenshot_1.png", readFileSync(fixture("colour.png"))], ["Scans/damaged.jpg", readFileSync(files[0]).subarray(0, 40)]];
+    ["Screenshots/Screenshot_1.png", readFileSync(fixture("colour.png"))], ["Scans/damaged.jpg", readFileSync(files[0]).subarray(0, 40)],
+    ["Scans/tax.pdf", "%PDF-1.4"], ["Scans/empty.jpg", ""]];
   for (const [name, bytes] of all) {
     mkdirSync(dirname(join(scratch.path, "mixed", name)), { recursive: true });
     scratch.file(`mixed/${name}`, bytes);
@@ -198,8 +199,10 @@ pageTest("the header's button gives every folder, and the dialog accounts for th
   await client.exportDialog.getByRole("heading", { name: t("export.ofSelection") }).waitFor();
   await page.keyboard.press("Escape");
   await client.button("export.download").dispatchEvent("click"); // On a phone, the selection's bar covers it.
-  await client.exportDialog.getByText(plural("export.tickedFiles", all.length, { ticked: all.length - 1 })).waitFor();
-  await client.exportDialog.getByText("Scans/damaged.jpg").waitFor();
+  await client.exportDialog.getByText(plural("export.tickedFiles", all.length, { ticked: all.length - 3 })).waitFor();
+  for (const [name] of all.slice(-3)) {
+    await client.exportDialog.getByText(name).waitFor();
+  }
   await assertFits(page, "the dialog");
   const found = readArchive(await client.download(() => client.confirmExport())).map(({ name }) => name.split("/").pop());
   assert.deepEqual(found.sort(), [...names(files), "Screenshot_1.png", "groups.csv"].sort());
