@@ -125,10 +125,10 @@ class Walk {
     Object.assign(window, { shown: view, unseen: [], offered: { done: this.model.done.at(-1), undone: this.model.undone.at(-1) } });
   }
 
-  /** Nothing has changed, not even the words of Undo. */
+  /** Nothing has changed, nor has the step that Undo names. */
   #checkSame(window = this.window) {
     const { shown } = this.window;
-    return this.#check({ ...placeOf(shown), undo: shown.undo }, window);
+    return this.#check({ ...placeOf(shown), undoStep: shown.undoStep }, window);
   }
 
   async #catchUp(window) {
@@ -282,13 +282,14 @@ class Walk {
 
   async addPhoto() {
     const { model, window } = this;
-    const path = this.#later.shift();
+    const [path, { shown }] = [this.#later.shift(), window];
     const goesBack = !this.isKept && this.#chance.below(3) === 0;
     this.#note(`${goesBack ? "goes back to the start, and " : ""}drops ${nameOf(path)}`);
     await (goesBack && window.backToStart());
     await window.addPhotos([path]);
     model.photos.push(nameOf(path));
-    await this.#check({ aspect: window.shown.aspect });
+    await this.#check({ aspect: shown.aspect });
+    model.checkNamesAfterAdding(shown, window.shown);
     if (this.#other) {
       await this.#other.catchUp();
       await this.#check({ aspect: this.#other.shown.aspect }, this.#other); // The slider has other stops now.
@@ -307,6 +308,7 @@ class Walk {
     this.#note("keeps the result");
     await this.window.keep();
     this.isKept = true;
+    this.model.keep();
     await this.#checkSame();
   }
 

@@ -22,8 +22,8 @@ const UNDO_WORDS = { move: /Moved/, group: /Moved/, ungroup: /Ungrouped/, rename
 /** A name that the program would never give. @param {number} number */
 export const typedName = (number) => `Name ${number}`;
 
-/** A merge may join several in one title. @param {string|null} title */
-const typedNamesIn = (title) => title?.match(/Name \d+/g) ?? [];
+/** @param {string|null} [title] */
+const isTyped = (title) => /^Name \d+$/.test(title);
 
 const without = (photos, others) => photos.filter((photo) => !others.includes(photo));
 const within = (photos, others) => photos.filter((photo) => others.includes(photo));
@@ -44,17 +44,20 @@ export function inOrder({ groups, loose }) {
 export const linesOf = ({ groups, loose }) =>
   [...groups.map(({ title, photos }) => `${title}: ${photos.join(" ")}`), `in no group: ${loose.join(" ")}`];
 
-/** What a step makes of the groups that it was taken in. @param {Sorting} before @param {Step} step @returns {Sorting} */
-function after(before, { kind, photos, company = [], name }) {
-  const kept = ({ title }) => (typedNamesIn(title).length > 0 ? title : null); // Other names follow their photos.
+/**
+ * What a step makes of the groups that it was taken in.
+ * @param {Sorting} before @param {Step} step @param {string[]} given the names that users have given
+ * @returns {Sorting}
+ */
+function after(before, { kind, photos, company = [], name }, given) {
+  const kept = ({ title }) => (isTyped(title) ? title : null); // Other names follow their photos.
   const groups = before.groups.map((group) => ({ title: kept(group), photos: without(group.photos, photos) }));
   const loose = without(before.loose, photos);
   if (kind === "move" || kind === "merge") {
     const target = groupOf({ groups }, company[0]);
-    const joining = kind === "merge" ? kept(groupOf(before, photos[0])) : null;
+    const parts = (kind === "merge" ? [company, photos] : [company]).map(([photo]) => groupOf(before, photo));
     target.photos.push(...photos);
-    target.title = name ?? (target.title && joining ? [target.title, joining, `${target.title} + ${joining}`, `${joining} + ${target.title}`]
-      : target.title ?? joining);
+    target.title = name ?? (parts.some(kept) ? within(parts.map(({ title }) => title), given) : null); // Either name may stay.
   } else if (kind === "group" || kind === "rename") {
     groups.push({ title: name ?? null, photos });
   } else if (kind === "ungroup") {
@@ -67,7 +70,7 @@ function after(before, { kind, photos, company = [], name }) {
 function assertSorting(shown, wanted, why) {
   const groups = wanted.groups.map(({ title, photos }) => {
     const given = groupOf(shown, photos[0])?.title ?? null;
-    const isRight = title === null ? typedNamesIn(given).length === 0 : [title].flat().includes(given);
+    const isRight = title === null ? !isTyped(given) : [title].flat().includes(given);
     return { title: isRight ? given : title ?? "(no typed name)", photos };
   });
   const [got, expected] = [linesOf(shown), linesOf({ ...wanted, groups })];
@@ -111,7 +114,7 @@ export class Model {
     this.done.push({ ...step, aspect: view.aspect, id: this.#nSteps++ });
     this.undone = [];
     if (isExact && step.kind !== "unhide") {
-      this.#expected.set(this.#conditionsOf(view), { sorting: after(view, step), why: "The edit did not do just what it says" });
+      this.#expected.set(this.#conditionsOf(view), { sorting: after(view, step, this.done.map(({ name }) => name)), why: "The edit did not do just what it says" });
     }
   }
 
@@ -130,9 +133,23 @@ export class Model {
     this.done.push(this.undone.pop());
   }
 
-  /** The program may find other groups from now on. */
-  forgetGroups() {
-    this.#expected.clear();
+  /** Where photos were moved, the server makes the automatic names anew. */
+  keep() {
+    for (const expected of this.#expected.values()) {
+      const { groups, loose, aspect } = expected.sorting;
+      const isEdited = [...this.done, ...this.undone].some((step) => step.aspect === aspect && movedBy(step).length > 0);
+      expected.sorting = { loose, groups: groups.map(({ title, photos }) => ({ photos, title: isEdited && !isTyped(title) ? null : title })) };
+    }
+  }
+
+  /** A group that a new photo has left as it was, or has joined, keeps its typed name. @param {View} before @param {View} view */
+  checkNamesAfterAdding(before, view) {
+    for (const { title, photos } of before.groups.filter((group) => isTyped(group.title))) {
+      const now = groupOf(view, photos[0]);
+      if (without(now?.photos ?? [], this.photos.slice(-1)).join() === photos.join()) {
+        assert.equal(now.title, title, "A name is lost");
+      }
+    }
   }
 
   /** Throws unless the view keeps every promise. @param {View} view */
@@ -143,14 +160,15 @@ export class Model {
     assert.equal(view.hiddenCount, hidden.length, "The number of hidden photos is wrong");
     const corrections = this.#correctionsIn(view.aspect);
     corrections.forEach((step, index) => this.#checkHolds(view, step, corrections.slice(index + 1)));
-    const names = view.groups.flatMap(({ title }) => typedNamesIn(title));
-    assert.deepEqual(without(names, corrections.flatMap(({ name }) => typedNamesIn(name))), [], "A name is shown that was undone or refused");
+    const names = view.groups.map(({ title }) => title).filter(isTyped);
+    assert.deepEqual(without(names, corrections.map(({ name }) => name)), [], "A name is shown that was undone or refused");
     const expected = this.#expected.get(this.#conditionsOf(view));
     if (expected) {
       assertSorting(view, expected.sorting, expected.why);
     }
     const last = this.done.at(-1);
     assert.ok(last ? UNDO_WORDS[last.kind].test(view.undo) : view.undo === null, `Undo must offer ${last?.kind ?? "nothing"}`);
+    assert.doesNotMatch(view.undo ?? "", /Unnamed/, "Undo names a group that does not exist");
     assert.equal(view.canRedo, this.undone.length > 0, "Redo must be offered just while a step is undone");
   }
 
@@ -179,7 +197,9 @@ export class Model {
       assert.ok(haveJoined(photos, company), lost);
     }
     const named = movedBy(step).length > 0 ? movedBy(step) : step.photos;
-    const heir = view.groups.find((group) => within(named, group.photos).length > named.length / 2 && group.photos.length <= 2 * named.length);
+    // A name goes to the group with most of its photos, unless that was over twice as large before the later steps.
+    const heir = view.groups.find((group) => within(named, group.photos).length > named.length / 2
+      && new Set([...group.photos, ...gone]).size <= 2 * named.length);
     const isReplaced = heir && later.some((one) => (one.name || one.kind === "merge") && within([...one.photos, ...one.company ?? []], heir.photos).length > 0);
     if (name && heir && isWhole(named) && !isReplaced) {
       assert.equal(heir.title, name, lost);

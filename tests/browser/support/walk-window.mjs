@@ -49,7 +49,9 @@ function controlTime() {
 
 /** Runs in the page before its scripts. Unlike cards, rows show all photos. A transparent page is laid out, but costs no painting. */
 function chooseLook() {
-  localStorage.setItem("rows:", "true");
+  if (location.protocol === "http:") {
+    localStorage.setItem("rows:", "true");
+  }
   const unpainted = new CSSStyleSheet();
   unpainted.replaceSync("html, dialog, [popover], ::backdrop { opacity: 0 !important } * { transition: none !important; animation: none !important }");
   document.adoptedStyleSheets = [unpainted];
@@ -78,6 +80,7 @@ function readPage(redoWords) {
     stop: all("ic-granularity input")[0]?.valueAsNumber ?? null,
     lastStop: Number(all("ic-granularity input")[0]?.max ?? 0),
     undo: undo?.ariaLabel ?? null,
+    undoStep: undo?.ariaLabel.replace(/ (in)?to .*/, "") ?? null, // The name of a group may change.
     canRedo: all(".toolbar button").some(({ ariaLabel }) => ariaLabel === redoWords),
     hiddenCount: parseInt(all(".hidden-switch")[0]?.textContent ?? "0"),
     messages: all(".notice .text, .problem").map(({ textContent }) => textContent),
