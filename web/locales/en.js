@@ -725,6 +725,8 @@ export default {
     newGroupWhy: "The photos leave their present groups. Without a name, the group gets one that describes it.",
     moved: { one: "Moved {count} photo to “{title}”", other: "Moved {count} photos to “{title}”" },
     movedToNew: { one: "Moved {count} photo to a new group", other: "Moved {count} photos to a new group" },
+    movedSomewhere: { one: "Moved {count} photo", other: "Moved {count} photos" },
+    mergedSomewhere: { one: "Merged groups", other: "Merged {count} groups" },
     movedAway: { one: "Ungrouped {count} photo", other: "Ungrouped {count} photos" },
     merged: { one: "Merged into “{title}”", other: "Merged {count} groups into “{title}”" },
     renamed: "Renamed to “{title}”",

@@ -738,6 +738,8 @@ export default {
       one: "Grupo nuevo con {count} foto",
       other: "Grupo nuevo con {count} fotos",
     },
+    movedSomewhere: { one: "{count} foto movida", other: "{count} fotos movidas" },
+    mergedSomewhere: { one: "Grupos unidos", other: "{count} grupos unidos" },
     movedAway: { one: "{count} foto desagrupada", other: "{count} fotos desagrupadas" },
     merged: { one: "Unido en «{title}»", other: "{count} grupos unidos en «{title}»" },
     renamed: "Nuevo nombre: «{title}»",

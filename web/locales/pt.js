@@ -742,6 +742,8 @@ export default {
       one: "Novo grupo com {count} foto",
       other: "Novo grupo com {count} fotos",
     },
+    movedSomewhere: { one: "{count} foto movida", other: "{count} fotos movidas" },
+    mergedSomewhere: { one: "Grupos unidos", other: "{count} grupos unidos" },
     movedAway: { one: "{count} foto desagrupada", other: "{count} fotos desagrupadas" },
     merged: { one: "Unido em “{title}”", other: "{count} grupos unidos em “{title}”" },
     renamed: "Renomeado para “{title}”",

@@ -8,15 +8,15 @@ import { FOLLOWERS } from "./route.js";
 
 const SHOWN_MS = 9000; // Undo stays in the toolbar for good
 
-/** What a step did, in a sentence. */
+/** What a step did, in a sentence. It has no title if its group is in another grouping, or at another stop of the slider. */
 function sentence({ kind, count, title, target }) {
   const name = title || t("cluster.untitled");
   switch (kind) {
     case "move":
       return plural(target === "unclustered" ? "edit.movedAway"
-        : target === "new" ? "edit.movedToNew" : "edit.moved", count, { title: name });
+        : target === "new" ? "edit.movedToNew" : title ? "edit.moved" : "edit.movedSomewhere", count, { title });
     case "merge":
-      return plural("edit.merged", count, { title: name });
+      return plural(title ? "edit.merged" : "edit.mergedSomewhere", count, { title });
     case "rename":
       return t("edit.renamed", { title: name });
     case "date": case "place":
