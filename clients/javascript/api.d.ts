@@ -763,6 +763,8 @@ export interface components {
             holds: boolean;
             /** @description The groups that a merge took, or the other class of `differ`. */
             groups?: number[];
+            /** @description As it was sent. A key that may only view does not get it. */
+            note?: string;
             /**
              * @description Present if the decision made its group.
              * @enum {string}
@@ -904,6 +906,8 @@ export interface components {
             into?: "new" | "none";
             /** @description `gather`: groups to merge in; `differ`: the other class. */
             groups?: number[];
+            /** @description Up to 2,000 bytes in any form, which are stored and listed with the decision. The page keeps its words for Undo here. Not for decisions about people. */
+            note?: string;
             /**
              * @description Join the step of the last decision, so that one undo takes both back. That one must not be undone, and neither may be about people. Send a revision in `If-Match`, not `*`, so that you get 412 if somebody else's decision has come between.
              * @default false

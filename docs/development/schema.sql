@@ -252,6 +252,7 @@ CREATE TABLE decisions (
     contents BLOB NOT NULL DEFAULT x'', -- in a choice between files: their hashes then, 60 bits each
     heirs BLOB NOT NULL DEFAULT x'', -- per image of a cull: who gets its place in albums after undo
     continues INTEGER NOT NULL DEFAULT 0, -- 1: undone and redone with the decision before it
+    note TEXT, -- how a client describes its step
     PRIMARY KEY (collection, number)
 );
 CREATE INDEX decisions_by_state ON decisions (collection, is_undone, number);

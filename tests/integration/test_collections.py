@@ -85,13 +85,13 @@ class Collections(CollectionTest):
 
             self.assertEqual(server.decide(shop, kind="pin", group=red, continues=True).status, 400)
             seen = server.decide(shop, kind="name", group=blue, text="Sea").headers["ETag"]
-            server.decide(shop, kind="name", group=red, text="Roses")
+            server.decide(shop, kind="name", group=red, text="Roses", note="Tidied up")
             self.assertEqual(server.decide(shop, seen, kind="pin", group=blue, continues=True).status, 412)
             server.decide(shop, kind="date", images=[1], text="1979-06-15 14:30", continues=True)
             server.decide(shop, kind="gather", group=red, groups=[blue], continues=True)
             server.decide(shop, kind="name", group=red, text="All")
-            self.assertEqual([one["continues"] for one in server.get(shop + "/decisions")["decisions"]],
-                             [False, False, True, True, False])
+            self.assertEqual([(one["continues"], one.get("note")) for one in server.get(shop + "/decisions")["decisions"]],
+                             [(False, None), (False, "Tidied up"), (True, None), (True, None), (False, None)])
             merged = ({"Roses": tuple(sorted(RED + BLUE))}, "1979-06-15T14:30:00")
             self.assertEqual(turn("undo"), merged)
             self.assertEqual(turn("undo"), ({"Sea": BLUE, RED: RED}, None))

@@ -31,9 +31,9 @@ class SmallServer {
     return `"${this.revision}"`;
   }
 
-  decide({ kind, group = null, groups, images = [], text = null, continues = false }) {
+  decide({ kind, group = null, groups, images = [], text = null, continues = false, note }) {
     this.revision++;
-    this.decisions.push({ id: this.revision, kind, group, groups, images, text, continues, undone: false,
+    this.decisions.push({ id: this.revision, kind, group, groups, images, text, continues, note, undone: false,
       redoable: false, holds: true });
     if (kind === "name") {
       this.groups.find(({ id }) => id === group).named = text;
@@ -174,6 +174,17 @@ test("a merge with a name is one step, also for a page that is opened later", as
   assert.deepEqual(later.lastAction, { kind: "merge", count: 2, title: "Cats", key: "0" });
   await later.undo();
   assert.deepEqual([later.lastAction.title, later.nextAction.kind], ["Wolves", "merge"]);
+});
+
+test("a step keeps its words when its group is not shown, and a note of another form is ignored", async () => {
+  const { collection } = await open();
+  await collection.move(["1"], "4");
+  server.groups.pop();
+  assert.equal((await KeptCollection.open("c")).lastAction.title, "Dogs");
+  for (const note of ["null", "by a script", '{"kind": "album-new", "title": 5}']) {
+    server.decide({ kind: "gather", group: 0, images: [6], note });
+    assert.deepEqual((await KeptCollection.open("c")).lastAction, { kind: "move", count: 1, title: "Cats", key: "0" });
+  }
 });
 
 test("an edit follows another user's, unless they meet in a photo or a group", async () => {

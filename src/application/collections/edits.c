@@ -478,6 +478,7 @@ static enum ica_status make_decision(struct ica_change_maker *base,
         .last_image = history.last_image,
         .text = edit->text ? edit->text : "",
         .theme = edit->theme,
+        .note = edit->note,
     };
     status = edit->continues ? check_open_step(&queries->reader, err) : ICA_OK;
     status = status ? status : collect_images(builder, queries, err);

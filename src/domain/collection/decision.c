@@ -137,9 +137,10 @@ bool ica_decisions_add(struct ica_decisions *decisions, const struct ica_decisio
     copy->groups = copy_numbers(decision->groups, decision->n_groups);
     copy->text = ica_text_copy(decision->text);
     copy->theme = decision->theme ? ica_text_copy(decision->theme) : NULL;
-    return copy->witnesses && copy->images && copy->groups && copy->contents &&
-           (copy->heirs || !decision->heirs) && (copy->instead || !decision->instead) &&
-           copy->text && (copy->theme || !decision->theme);
+    copy->note = decision->note ? ica_text_copy(decision->note) : NULL;
+    return (copy->note || !decision->note) && copy->witnesses && copy->images && copy->groups &&
+           copy->contents && (copy->heirs || !decision->heirs) &&
+           (copy->instead || !decision->instead) && copy->text && (copy->theme || !decision->theme);
 }
 
 void ica_decisions_clear(struct ica_decisions *decisions)
@@ -153,6 +154,7 @@ void ica_decisions_clear(struct ica_decisions *decisions)
         free((void *)decisions->items[i].groups);
         free((void *)decisions->items[i].text);
         free((void *)decisions->items[i].theme);
+        free((void *)decisions->items[i].note);
     }
     free(decisions->items);
     *decisions = (struct ica_decisions){0};

@@ -90,6 +90,7 @@ struct ica_decision {
     bool is_old_merge; /* see ica_decisions_find_old_merges() */
     const char *text;  /* valid UTF-8; "" if none */
     const char *theme; /* the theme to rename; NULL in any other decision */
+    const char *note;  /* how a client describes its step, in any form; NULL if none */
     bool holds;        /* applies to the first grouping; set by the code that loads the decision */
 };
 
@@ -127,6 +128,7 @@ struct ica_edit {
     size_t n_groups;
     const char *text;  /* see enum ica_decision_kind; NULL = "" */
     const char *theme; /* as in a decision; `group` is ignored if it is set */
+    const char *note;  /* as in a decision; valid UTF-8 */
     bool sees_people;  /* else undone decisions about people can still be redone afterwards */
     bool continues;    /* as in a decision; neither of the two may be about people */
     const struct ica_edit_past *past; /* NULL: it is made now. Only to gather, name or theme. */

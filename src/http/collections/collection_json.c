@@ -229,7 +229,8 @@ json_t *ica_http_decision_json(const struct ica_decision *decision)
     json_t *groups =
         decision->n_groups ? ica_json_integers(decision->groups, decision->n_groups) : NULL;
     return json_pack(
-        "{s:I, s:s, s:o, s:o*, s:o*, s:o, s:o*, s:s*, s:o, s:o, s:b, s:b, s:b, s:b, s:o*, s:s*}",
+        "{s:I, s:s, s:o, s:o*, s:o*, s:o, s:o*, s:s*, s:o, s:o, s:b, s:b, s:b, s:b, s:o*, s:s*, "
+        "s:s*}",
         "id", (json_int_t)decision->number, "kind",
         ica_choice_name(ica_decision_kinds, (int)decision->kind), "group",
         ica_json_id(has_album ? ICA_NO_CLUSTER : decision->group), "album",
@@ -238,7 +239,7 @@ json_t *ica_http_decision_json(const struct ica_decision *decision)
         "decided_at", ica_json_time(decision->decided_s), "undone", (int)decision->is_undone,
         "redoable", (int)(decision->is_undone && !decision->is_past), "holds", (int)decision->holds,
         "continues", (int)decision->continues, "groups", groups, "into",
-        ica_decision_creates_group(decision) ? "new" : NULL);
+        ica_decision_creates_group(decision) ? "new" : NULL, "note", decision->note);
 }
 
 json_t *ica_http_job_json(const struct ica_http_service *service, const struct ica_job *job)

@@ -43,6 +43,7 @@ static enum ica_status append_decision(void *context, const struct ica_decision 
         shown.n_images = 0; /* they are faces */
         shown.text = list->sees_people ? shown.text : "";
     }
+    shown.note = list->is_viewer ? NULL : shown.note; /* it may tell of hidden images */
     ica_json_add(&list->items, ica_http_decision_json(&shown));
     return list->items ? ICA_OK : ica_error_nomem(err, "the answer");
 }
@@ -73,6 +74,7 @@ struct body {
     struct ica_edit_past past;
     char text[ICA_MAX_DECISION_TEXT + 1];
     char theme[ICA_MAX_THEME];
+    char note[ICA_MAX_DECISION_TEXT + 1];
     uint64_t *images;  /* owned */
     uint64_t *groups;  /* owned */
     uint64_t *instead; /* owned */
@@ -195,6 +197,9 @@ static bool read_body(struct ica_http_request *request, struct body *body)
     }
     (void)ica_http_member_size(&members, "grouping", 0, 1000000, &grouping);
     (void)ica_http_member_flag(&members, "continues", &body->edit.continues);
+    if (ica_http_member_text(&members, "note", body->note, sizeof body->note)) {
+        body->edit.note = body->note;
+    }
     if (ica_decision_is_about_album(body->edit.kind)) {
         return read_album(&members, body);
     }

@@ -7,7 +7,7 @@
 
 #include "support/sql/statement.h"
 
-#define ICA_MAX_SQL_VALUES 15
+#define ICA_MAX_SQL_VALUES 16
 
 /* SQLite has no OFFSET without a LIMIT, and PostgreSQL no negative LIMIT. */
 #define ICA_SQL_NO_LIMIT " LIMIT 9223372036854775807"

@@ -120,7 +120,8 @@ CREATE TABLE public.decisions (
     tells_merges boolean DEFAULT false NOT NULL,
     contents bytea DEFAULT '\x'::bytea NOT NULL,
     heirs bytea DEFAULT '\x'::bytea NOT NULL,
-    continues boolean DEFAULT false NOT NULL
+    continues boolean DEFAULT false NOT NULL,
+    note text
 );
 CREATE TABLE public.derived_results (
     id bigint NOT NULL,
@@ -465,119 +466,119 @@ COPY public.access_keys (id, name, sha256, rights, max_requests, max_images, cre
 COPY public.annotations (image, model, cell, cluster, box, time_ms, text, score, vector, words) FROM stdin;
 \.
 COPY public.assignments (collection, "grouping", image, group_id, "position", found_position) FROM stdin;
-ece260a483f3f3c2	1	2	0	0	0
-ece260a483f3f3c2	2	2	2	0	0
-ece260a483f3f3c2	2	1	2	2	1
-ece260a483f3f3c2	2	3	2	3	1
-ece260a483f3f3c2	2	4	2	1	0
-ece260a483f3f3c2	1	1	0	1	1
-ece260a483f3f3c2	1	3	1	1	1
-ece260a483f3f3c2	1	4	1	0	0
+bc7c9b1541c7d18a	1	2	0	0	0
+bc7c9b1541c7d18a	2	2	2	0	0
+bc7c9b1541c7d18a	2	1	2	2	1
+bc7c9b1541c7d18a	2	3	2	3	1
+bc7c9b1541c7d18a	2	4	2	1	0
+bc7c9b1541c7d18a	1	1	0	1	1
+bc7c9b1541c7d18a	1	3	1	1	1
+bc7c9b1541c7d18a	1	4	1	0	0
 \.
 COPY public.collection_models (collection, model, revision) FROM stdin;
-ece260a483f3f3c2	1	1
+bc7c9b1541c7d18a	1	1
 \.
 COPY public.collections (id, name, folder, created, next_image, next_group, revision, images_revision, groupings_revision, decisions_revision, n_images, has_news, owner, n_text_revisions, has_videos, chosen_grouping) FROM stdin;
-ece260a483f3f3c2	photos	\\x2f746d702f6963612d636f6c6c656374696f6e732d335f38657934796f2f686f6d652f6963612d636f6c6c656374696f6e732d335f38657934796f2f70686f746f73	1799176205	5	4	18	2	11	18	4	f		0	t	0
+bc7c9b1541c7d18a	photos	\\x2f746d702f6963612d636f6c6c656374696f6e732d6d346371727566682f686f6d652f6963612d636f6c6c656374696f6e732d6d346371727566682f70686f746f73	1799177667	5	4	18	2	11	18	4	f		0	t	0
 \.
-COPY public.decisions (collection, number, kind, is_undone, decided, group_id, last_image, group_size, witnesses, images, text, scope, theme, group_ids, tells_merges, contents, heirs, continues) FROM stdin;
-ece260a483f3f3c2	1	favourite	0	1799176205	-1	4	0	\\x	\\x0400000000000000	yes	0	\N	\\x	t	\\x	\\x	f
-ece260a483f3f3c2	2	gather	0	1799176206	2	4	2	\\x	\\x0100000000000000		5363632497042493874	\N	\\x	t	\\x	\\x	f
-ece260a483f3f3c2	3	gather	0	1799176206	2	4	2	\\x	\\x03000000000000000400000000000000		5363632497042493874	\N	\\x0300000000000000	t	\\x	\\x	f
-ece260a483f3f3c2	4	album-add	0	1799176207	4	4	0	\\x	\\x03000000000000000200000000000000	Gift	0	\N	\\x	t	\\x	\\x	f
-ece260a483f3f3c2	5	album-move	0	1799176207	4	4	0	\\x0300000000000000	\\x0200000000000000		0	\N	\\x	t	\\x	\\x	f
-ece260a483f3f3c2	6	theme	0	1799176207	0	4	2	\\x01000000000000000200000000000000	\\x	Water	0	\N	\\x	t	\\x	\\x	f
-ece260a483f3f3c2	7	theme	0	1799176207	-1	4	0	\\x	\\x	Holidays	0	Water	\\x	t	\\x	\\x	f
-ece260a483f3f3c2	9	gather	1	1799176208	0	4	2	\\x01000000000000000200000000000000	\\x0100000000000000020000000000000003000000000000000400000000000000		0	\N	\\x00000000000000000100000000000000	t	\\x	\\x	f
-ece260a483f3f3c2	8	name	0	1799176208	0	4	2	\\x01000000000000000200000000000000	\\x	Sea	0	\N	\\x	t	\\x	\\x	t
+COPY public.decisions (collection, number, kind, is_undone, decided, group_id, last_image, group_size, witnesses, images, text, scope, theme, group_ids, tells_merges, contents, heirs, continues, note) FROM stdin;
+bc7c9b1541c7d18a	1	favourite	0	1799177668	-1	4	0	\\x	\\x0400000000000000	yes	0	\N	\\x	t	\\x	\\x	f	\N
+bc7c9b1541c7d18a	2	gather	0	1799177669	2	4	2	\\x	\\x0100000000000000		5363632497042493874	\N	\\x	t	\\x	\\x	f	\N
+bc7c9b1541c7d18a	3	gather	0	1799177669	2	4	2	\\x	\\x03000000000000000400000000000000		5363632497042493874	\N	\\x0300000000000000	t	\\x	\\x	f	\N
+bc7c9b1541c7d18a	4	album-add	0	1799177670	4	4	0	\\x	\\x03000000000000000200000000000000	Gift	0	\N	\\x	t	\\x	\\x	f	\N
+bc7c9b1541c7d18a	5	album-move	0	1799177670	4	4	0	\\x0300000000000000	\\x0200000000000000		0	\N	\\x	t	\\x	\\x	f	\N
+bc7c9b1541c7d18a	6	theme	0	1799177670	0	4	2	\\x01000000000000000200000000000000	\\x	Water	0	\N	\\x	t	\\x	\\x	f	\N
+bc7c9b1541c7d18a	7	theme	0	1799177670	-1	4	0	\\x	\\x	Holidays	0	Water	\\x	t	\\x	\\x	f	\N
+bc7c9b1541c7d18a	9	gather	1	1799177671	0	4	2	\\x01000000000000000200000000000000	\\x0100000000000000020000000000000003000000000000000400000000000000		0	\N	\\x00000000000000000100000000000000	t	\\x	\\x	f	\N
+bc7c9b1541c7d18a	8	name	0	1799177671	0	4	2	\\x01000000000000000200000000000000	\\x	Sea	0	\N	\\x	t	\\x	\\x	t	\N
 \.
 COPY public.derived_results (id, collection, name, inputs, content) FROM stdin;
-1	ece260a483f3f3c2	flags/dinov2-tiny@1	0ce7de6930feeb75cd1c6ea67052be2ea5e9dc1c2efda10c66c45a15692b23ad	\\x02000000000000000400000000000000
-2	ece260a483f3f3c2	duplicate-sets/0.20000000000000001/dinov2-tiny@1	0ce7de6930feeb75cd1c6ea67052be2ea5e9dc1c2efda10c66c45a15692b23ad	\\x01000000000000000100000000000000ffffffffffffffff02000000000000000200000000000000ffffffffffffffff03000000000000000300000000000000ffffffffffffffff04000000000000000400000000000000ffffffffffffffff000000000000000002000000000000000000000000000000
-3	ece260a483f3f3c2	learning-vectors/dinov2-tiny@1	7068118f27c403e1cbba772943d01d5acfa47c55da4d6d30256bac6fce2646b5	\\xffff7f3f00000000000000310000000040ff7f3f00da9c3b000000b1000000b374f79a3e29cbb1bec038633f000040b22a359f3e1cd7b2be2846623f9083e93b
-6	ece260a483f3f3c2	guesses/dinov2-tiny@1	7c6267a2dd748934f5cd314b58731e13e6202cfd881b9b4aeba488cde5faefa9	\\x000000000000803f00000000ffffffffffffffff0000803f0000000000000000000000000000803f00000000ffffffffffffffff0000803f0000000000000000000000000000803f00000000ffffffffffffffff0000803f0000000000000000000000000000803f00000000ffffffffffffffff0000803f0000000000000000
+1	bc7c9b1541c7d18a	flags/dinov2-tiny@1	0ce7de6930feeb75cd1c6ea67052be2ea5e9dc1c2efda10c66c45a15692b23ad	\\x02000000000000000400000000000000
+2	bc7c9b1541c7d18a	duplicate-sets/0.20000000000000001/dinov2-tiny@1	0ce7de6930feeb75cd1c6ea67052be2ea5e9dc1c2efda10c66c45a15692b23ad	\\x01000000000000000100000000000000ffffffffffffffff02000000000000000200000000000000ffffffffffffffff03000000000000000300000000000000ffffffffffffffff04000000000000000400000000000000ffffffffffffffff000000000000000002000000000000000000000000000000
+3	bc7c9b1541c7d18a	learning-vectors/dinov2-tiny@1	7068118f27c403e1cbba772943d01d5acfa47c55da4d6d30256bac6fce2646b5	\\xffff7f3f00000000000000310000000040ff7f3f00da9c3b000000b1000000b374f79a3e29cbb1bec038633f000040b22a359f3e1cd7b2be2846623f9083e93b
+6	bc7c9b1541c7d18a	guesses/dinov2-tiny@1	7c6267a2dd748934f5cd314b58731e13e6202cfd881b9b4aeba488cde5faefa9	\\x000000000000803f00000000ffffffffffffffff0000803f0000000000000000000000000000803f00000000ffffffffffffffff0000803f0000000000000000000000000000803f00000000ffffffffffffffff0000803f0000000000000000000000000000803f00000000ffffffffffffffff0000803f0000000000000000
 \.
 COPY public.embedding_passes (collection, model, not_before_ms, logged_ms, is_shared, is_selective) FROM stdin;
 \.
 COPY public.embedding_queue (image, model, collection, priority, not_before_ms, attempts) FROM stdin;
 \.
 COPY public.events (id, kind, collection, revision, job, state, stage, done, total, message, created_ms, changed_ms, failed, rowid) FROM stdin;
-1	changed	ece260a483f3f3c2	1	\N	\N	\N	\N	\N	\N	\N	\N	\N	1
-2	job	ece260a483f3f3c2	\N	3daae33cddf699f8	running		0	0		1799176205224	1799176205235	\N	2
-3	changed	ece260a483f3f3c2	2	\N	\N	\N	\N	\N	\N	\N	\N	\N	3
-4	changed	ece260a483f3f3c2	3	\N	\N	\N	\N	\N	\N	\N	\N	\N	4
-5	changed	ece260a483f3f3c2	4	\N	\N	\N	\N	\N	\N	\N	\N	\N	5
-6	job	ece260a483f3f3c2	\N	3daae33cddf699f8	done	clustering	4	4		1799176205224	1799176205446	\N	6
-7	job	ece260a483f3f3c2	\N	ba119284bda3467b	running		0	0		1799176205676	1799176205702	\N	7
-8	job	ece260a483f3f3c2	\N	ba119284bda3467b	done	finding	3	0		1799176205676	1799176205782	\N	8
-9	changed	ece260a483f3f3c2	5	\N	\N	\N	\N	\N	\N	\N	\N	\N	9
-10	job	ece260a483f3f3c2	\N	47809e56d90653a0	running		0	0		1799176206331	1799176206362	\N	10
-11	job	ece260a483f3f3c2	\N	47809e56d90653a0	done	finding	3	0		1799176206331	1799176206503	\N	11
-12	changed	ece260a483f3f3c2	6	\N	\N	\N	\N	\N	\N	\N	\N	\N	12
-13	job	ece260a483f3f3c2	\N	29ae9928179178b0	running		0	0		1799176206604	1799176206610	\N	13
-14	changed	ece260a483f3f3c2	7	\N	\N	\N	\N	\N	\N	\N	\N	\N	14
-15	job	ece260a483f3f3c2	\N	29ae9928179178b0	done	clustering	4	8		1799176206604	1799176206719	\N	15
-16	changed	ece260a483f3f3c2	8	\N	\N	\N	\N	\N	\N	\N	\N	\N	16
-17	changed	ece260a483f3f3c2	9	\N	\N	\N	\N	\N	\N	\N	\N	\N	17
-18	changed	ece260a483f3f3c2	10	\N	\N	\N	\N	\N	\N	\N	\N	\N	18
-19	changed	ece260a483f3f3c2	11	\N	\N	\N	\N	\N	\N	\N	\N	\N	19
-20	changed	ece260a483f3f3c2	12	\N	\N	\N	\N	\N	\N	\N	\N	\N	20
-21	changed	ece260a483f3f3c2	13	\N	\N	\N	\N	\N	\N	\N	\N	\N	21
-22	changed	ece260a483f3f3c2	14	\N	\N	\N	\N	\N	\N	\N	\N	\N	22
-23	changed	ece260a483f3f3c2	15	\N	\N	\N	\N	\N	\N	\N	\N	\N	23
-24	changed	ece260a483f3f3c2	16	\N	\N	\N	\N	\N	\N	\N	\N	\N	24
-25	changed	ece260a483f3f3c2	17	\N	\N	\N	\N	\N	\N	\N	\N	\N	25
-26	changed	ece260a483f3f3c2	18	\N	\N	\N	\N	\N	\N	\N	\N	\N	26
+1	changed	bc7c9b1541c7d18a	1	\N	\N	\N	\N	\N	\N	\N	\N	\N	1
+2	job	bc7c9b1541c7d18a	\N	3fc0f0f25bf23d2e	running		0	0		1799177667958	1799177667973	\N	2
+3	changed	bc7c9b1541c7d18a	2	\N	\N	\N	\N	\N	\N	\N	\N	\N	3
+4	changed	bc7c9b1541c7d18a	3	\N	\N	\N	\N	\N	\N	\N	\N	\N	4
+5	changed	bc7c9b1541c7d18a	4	\N	\N	\N	\N	\N	\N	\N	\N	\N	5
+6	job	bc7c9b1541c7d18a	\N	3fc0f0f25bf23d2e	done	clustering	4	4		1799177667958	1799177668230	\N	6
+7	job	bc7c9b1541c7d18a	\N	2a307ed040bb5fdf	running		0	0		1799177668545	1799177668566	\N	7
+8	job	bc7c9b1541c7d18a	\N	2a307ed040bb5fdf	done	finding	3	0		1799177668545	1799177668692	\N	8
+9	changed	bc7c9b1541c7d18a	5	\N	\N	\N	\N	\N	\N	\N	\N	\N	9
+10	job	bc7c9b1541c7d18a	\N	bb8b0d0a8e6b13d4	running		0	0		1799177669231	1799177669248	\N	10
+11	job	bc7c9b1541c7d18a	\N	bb8b0d0a8e6b13d4	done	finding	3	0		1799177669231	1799177669358	\N	11
+12	changed	bc7c9b1541c7d18a	6	\N	\N	\N	\N	\N	\N	\N	\N	\N	12
+13	job	bc7c9b1541c7d18a	\N	cf515d363720741a	running		0	0		1799177669484	1799177669487	\N	13
+14	changed	bc7c9b1541c7d18a	7	\N	\N	\N	\N	\N	\N	\N	\N	\N	14
+15	job	bc7c9b1541c7d18a	\N	cf515d363720741a	done	clustering	4	8		1799177669484	1799177669617	\N	15
+16	changed	bc7c9b1541c7d18a	8	\N	\N	\N	\N	\N	\N	\N	\N	\N	16
+17	changed	bc7c9b1541c7d18a	9	\N	\N	\N	\N	\N	\N	\N	\N	\N	17
+18	changed	bc7c9b1541c7d18a	10	\N	\N	\N	\N	\N	\N	\N	\N	\N	18
+19	changed	bc7c9b1541c7d18a	11	\N	\N	\N	\N	\N	\N	\N	\N	\N	19
+20	changed	bc7c9b1541c7d18a	12	\N	\N	\N	\N	\N	\N	\N	\N	\N	20
+21	changed	bc7c9b1541c7d18a	13	\N	\N	\N	\N	\N	\N	\N	\N	\N	21
+22	changed	bc7c9b1541c7d18a	14	\N	\N	\N	\N	\N	\N	\N	\N	\N	22
+23	changed	bc7c9b1541c7d18a	15	\N	\N	\N	\N	\N	\N	\N	\N	\N	23
+24	changed	bc7c9b1541c7d18a	16	\N	\N	\N	\N	\N	\N	\N	\N	\N	24
+25	changed	bc7c9b1541c7d18a	17	\N	\N	\N	\N	\N	\N	\N	\N	\N	25
+26	changed	bc7c9b1541c7d18a	18	\N	\N	\N	\N	\N	\N	\N	\N	\N	26
 \.
 COPY public.grants (collection, key, can_write, is_view_only) FROM stdin;
 \.
 COPY public.group_texts (collection, "grouping", group_id, text, score, origin, decision, n_members, members, theme, label, is_broad) FROM stdin;
-ece260a483f3f3c2	1	0		0	1	0	0	\\x	Colours		f
-ece260a483f3f3c2	1	1		0	1	0	0	\\x	Colours		f
-ece260a483f3f3c2	2	2		1	0	0	0	\\x	Colours		f
-ece260a483f3f3c2	2	3		1	0	0	0	\\x	Colours		f
+bc7c9b1541c7d18a	1	0		0	1	0	0	\\x	Colours		f
+bc7c9b1541c7d18a	1	1		0	1	0	0	\\x	Colours		f
+bc7c9b1541c7d18a	2	2		1	0	0	0	\\x	Colours		f
+bc7c9b1541c7d18a	2	3		1	0	0	0	\\x	Colours		f
 \.
 COPY public.groupings (collection, id, name, settings, reason, is_due, places, captures_stamp, drafts, answers_stamp) FROM stdin;
-ece260a483f3f3c2	1		strategy=kmeans&clusters=2&describer=none	Spherical k-means (2 groups requested, seed 0): 2 groups from 4 images.	f	\\x010000000000000000000000000000000100000000000000020000000000000000000000000000000000000000000000030000000000000001000000000000000100000000000000040000000000000001000000000000000000000000000000	0	\\x	0
-ece260a483f3f3c2	2	Classes	classes_from=1		f	\\x010000000000000002000000000000000100000000000000020000000000000002000000000000000000000000000000030000000000000002000000000000000100000000000000040000000000000002000000000000000000000000000000	-2035958929464229888	\\x010000000000000002000000000000000000000000000000020000000000000002000000000000000000000000000000030000000000000003000000000000000000000000000000040000000000000003000000000000000000000000000000	6396403688090927419
+bc7c9b1541c7d18a	1		strategy=kmeans&clusters=2&describer=none	Spherical k-means (2 groups requested, seed 0): 2 groups from 4 images.	f	\\x010000000000000000000000000000000100000000000000020000000000000000000000000000000000000000000000030000000000000001000000000000000100000000000000040000000000000001000000000000000000000000000000	0	\\x	0
+bc7c9b1541c7d18a	2	Classes	classes_from=1		f	\\x010000000000000002000000000000000100000000000000020000000000000002000000000000000000000000000000030000000000000002000000000000000100000000000000040000000000000002000000000000000000000000000000	-2035958929464229888	\\x010000000000000002000000000000000000000000000000020000000000000002000000000000000000000000000000030000000000000003000000000000000000000000000000040000000000000003000000000000000000000000000000	6396403688090927419
 \.
 COPY public.groups (collection, "grouping", id, size, last_taken_at, name, description, cover, is_hidden, is_pinned, first_taken_at, theme) FROM stdin;
-ece260a483f3f3c2	1	0	2		Sea	\N	0	f	f		Holidays
-ece260a483f3f3c2	1	1	2		\N	\N	0	f	f		Colours
-ece260a483f3f3c2	2	2	4		\N	\N	0	f	f		Colours
+bc7c9b1541c7d18a	1	0	2		Sea	\N	0	f	f		Holidays
+bc7c9b1541c7d18a	1	1	2		\N	\N	0	f	f		Colours
+bc7c9b1541c7d18a	2	2	4		\N	\N	0	f	f		Colours
 \.
 COPY public.hidden_images (collection, image) FROM stdin;
 \.
 COPY public.ica_migrations (format, applied) FROM stdin;
-1	2027-01-05 19:10:04.90505+00
-2	2027-01-05 19:10:04.90505+00
-3	2027-01-05 19:10:04.90505+00
-4	2027-01-05 19:10:04.90505+00
-5	2027-01-05 19:10:04.90505+00
-6	2027-01-05 19:10:04.90505+00
-7	2027-01-05 19:10:04.90505+00
-8	2027-01-05 19:10:04.90505+00
-9	2027-01-05 19:10:04.90505+00
-10	2027-01-05 19:10:04.90505+00
-11	2027-01-05 19:10:04.90505+00
-12	2027-01-05 19:10:04.90505+00
-13	2027-01-05 19:10:04.90505+00
+1	2027-01-05 19:34:27.572186+00
+2	2027-01-05 19:34:27.572186+00
+3	2027-01-05 19:34:27.572186+00
+4	2027-01-05 19:34:27.572186+00
+5	2027-01-05 19:34:27.572186+00
+6	2027-01-05 19:34:27.572186+00
+7	2027-01-05 19:34:27.572186+00
+8	2027-01-05 19:34:27.572186+00
+9	2027-01-05 19:34:27.572186+00
+10	2027-01-05 19:34:27.572186+00
+11	2027-01-05 19:34:27.572186+00
+12	2027-01-05 19:34:27.572186+00
+13	2027-01-05 19:34:27.572186+00
 \.
 COPY public.images (id, collection, number, path, sha256, size, mtime_ns, problem, is_gone, format, width, height, orientation, taken_at, date_kind, utc_offset, camera, lens, latitude, longitude, rating, notes, sharpness, tags, seen_by, n_seen, colours, sidecar, sidecar_naming, ctime_ns, facts_stamp, quality, flags, traits, own_taken_at, own_date_kind, own_utc_offset, own_latitude, own_longitude, is_placed, duration_ms, inode) FROM stdin;
-1	ece260a483f3f3c2	1	\\x626c75652d302e706e67	f12d555a67abdd17e79111a2ec13c8b1a34af75595bc405391a46c65c1d71086	73	1799176204733018111	\N	f	png	8	8	1		0				\N	\N	0	\N	0		1	24	128	\N	0	1799176204733018111	0	\\x00000064610000	24	0	\N	\N	\N	\N	\N	f	0	10291176
-2	ece260a483f3f3c2	2	\\x626c75652d312e706e67	7fa815339ed23147aea35fa44e53e71e0306270b112139eec2b406da95b17488	73	1799176204733069608	\N	f	png	8	8	1		0				\N	\N	0	\N	0		1	24	128	\N	0	1799176204733069608	0	\\x00000064610000	24	0	\N	\N	\N	\N	\N	f	0	10291177
-3	ece260a483f3f3c2	3	\\x7265642d302e706e67	42b872e25b9e4b3c34f8e0414e0494eca7690222c835c076c317addd573a842d	75	1799176204732872373	\N	f	png	8	8	1		0				\N	\N	0	\N	0		1	24	8	\N	0	1799176204732872373	0	\\x00000064610000	24	0	\N	\N	\N	\N	\N	f	0	10291174
-4	ece260a483f3f3c2	4	\\x7265642d312e706e67	3900381a3b972fcf2f8054f27c414d4437cd9468b677de85c8aa1a60237f7ed8	75	1799176204732964320	\N	f	png	8	8	1		0				\N	\N	0	\N	0		1	24	8	\N	0	1799176204732964320	0	\\x00000064610000	24	0	\N	\N	\N	\N	\N	f	0	10291175
+1	bc7c9b1541c7d18a	1	\\x626c75652d302e706e67	f12d555a67abdd17e79111a2ec13c8b1a34af75595bc405391a46c65c1d71086	73	1799177667405659997	\N	f	png	8	8	1		0				\N	\N	0	\N	0		1	24	128	\N	0	1799177667405659997	0	\\x00000064610000	24	0	\N	\N	\N	\N	\N	f	0	10292093
+2	bc7c9b1541c7d18a	2	\\x626c75652d312e706e67	7fa815339ed23147aea35fa44e53e71e0306270b112139eec2b406da95b17488	73	1799177667405700627	\N	f	png	8	8	1		0				\N	\N	0	\N	0		1	24	128	\N	0	1799177667405700627	0	\\x00000064610000	24	0	\N	\N	\N	\N	\N	f	0	10292094
+3	bc7c9b1541c7d18a	3	\\x7265642d302e706e67	42b872e25b9e4b3c34f8e0414e0494eca7690222c835c076c317addd573a842d	75	1799177667405526638	\N	f	png	8	8	1		0				\N	\N	0	\N	0		1	24	8	\N	0	1799177667405526638	0	\\x00000064610000	24	0	\N	\N	\N	\N	\N	f	0	10292091
+4	bc7c9b1541c7d18a	4	\\x7265642d312e706e67	3900381a3b972fcf2f8054f27c414d4437cd9468b677de85c8aa1a60237f7ed8	75	1799177667405619256	\N	f	png	8	8	1		0				\N	\N	0	\N	0		1	24	8	\N	0	1799177667405619256	0	\\x00000064610000	24	0	\N	\N	\N	\N	\N	f	0	10292092
 \.
 COPY public.job_attempts (collection, n_deaths, n_vectors, given_up) FROM stdin;
 \.
 COPY public.job_batches (id, job, model, n_tasks, owner, lease_ms, is_done, n_embedded, n_failed, failure, tasks) FROM stdin;
 \.
 COPY public.jobs (id, collection, state, forgets_missing, created_ms, changed_ms, owner, lease_ms, stage, done, total, message, rowid, is_known_only) FROM stdin;
-3daae33cddf699f8	ece260a483f3f3c2	done	f	1799176205224	1799176205446	vm/875147deb487 635 333746 0	1799176220446	clustering	4	4		1	f
-ba119284bda3467b	ece260a483f3f3c2	done	f	1799176205676	1799176205782	vm/875147deb487 654 333821 0	1799176220782	finding	3	0		2	f
-47809e56d90653a0	ece260a483f3f3c2	done	f	1799176206331	1799176206503	vm/875147deb487 685 333876 0	1799176221503	finding	3	0		3	f
-29ae9928179178b0	ece260a483f3f3c2	done	f	1799176206604	1799176206719	vm/875147deb487 685 333876 0	1799176221719	clustering	4	8		4	f
+3fc0f0f25bf23d2e	bc7c9b1541c7d18a	done	f	1799177667958	1799177668230	vm/875147deb487 21470 480014 0	1799177683230	clustering	4	4		1	f
+2a307ed040bb5fdf	bc7c9b1541c7d18a	done	f	1799177668545	1799177668692	vm/875147deb487 21476 480100 0	1799177683692	finding	3	0		2	f
+bb8b0d0a8e6b13d4	bc7c9b1541c7d18a	done	f	1799177669231	1799177669358	vm/875147deb487 21501 480166 0	1799177684358	finding	3	0		3	f
+cf515d363720741a	bc7c9b1541c7d18a	done	f	1799177669484	1799177669617	vm/875147deb487 21501 480166 0	1799177684617	clustering	4	8		4	f
 \.
 COPY public.locks (name, owner, lease_ms) FROM stdin;
 \.
@@ -590,7 +591,7 @@ COPY public.looks (image, model, classes, colours) FROM stdin;
 4	1	\\x	\\x0000000000000000000000000000803f00000000000000000000000000000000000000000000000000000000
 \.
 COPY public.maps (collection, places) FROM stdin;
-ece260a483f3f3c2	\\x0100000000000000e307fdf131beef3fe67dc2c7db95bdbf0200000000000000ffffffffffffef3fb5f5dd029bc1a2bf0300000000000000ffffffffffffefbfe67dc2c7db95bd3f0400000000000000b61f69250fd1efbf010bc21cb27da23f
+bc7c9b1541c7d18a	\\x0100000000000000e307fdf131beef3fe67dc2c7db95bdbf0200000000000000ffffffffffffef3fb5f5dd029bc1a2bf0300000000000000ffffffffffffefbfe67dc2c7db95bd3f0400000000000000b61f69250fd1efbf010bc21cb27da23f
 \.
 COPY public.miniatures (image, width, height, colours, samples) FROM stdin;
 1	8	8	\\x6f6f6f6f6f6f6f6f6f6f6f6f6f6f6f6ff2f2f2f2f2f2f2f2f2f2f2f2f2f2f2f2	\\x1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c
@@ -610,25 +611,25 @@ COPY public.previews (image, jpeg) FROM stdin;
 COPY public.quotas (key, unit, refilled) FROM stdin;
 \.
 COPY public.realm (id) FROM stdin;
-0ae7ff39fd7b83db
+5e13c4036b1fa795
 \.
 COPY public.replays (collection, "grouping", has_followers) FROM stdin;
-ece260a483f3f3c2	1	f
-ece260a483f3f3c2	2	f
+bc7c9b1541c7d18a	1	f
+bc7c9b1541c7d18a	2	f
 \.
 COPY public.responses (id, key, request, owner, expires, status, location, etag, body) FROM stdin;
 \.
 COPY public.vector_indexes (id, collection, model, n_numbers, last_vector, revision) FROM stdin;
 \.
 COPY public.vectors (id, image, model, n_numbers, vector, in_collection) FROM stdin;
-1	1	1	24	\\x2add14bfc6bdda3fc8808cbf8ea4c23f525146bf2dce303e92196ebfce08b8bdfb58adbef9c6a63c83b801c069c300bd837280bea927993f4311103f1c9e8dbfd7e1f0be5e31c63f925b0440d5ce493e71ef4fbf902587be935f823e178d29be	ece260a483f3f3c2
-2	2	1	24	\\x7d5916bf5958da3fe0e18bbfcbd9c13f614345bfca79323ef2356ebfa2cdc0bd4f24b0be8c85b33c649b01c0470712bdd3d480bea4ac993f12a50f3f8a6c8dbf142ef3bec5fcc73f484304407c0d473e420c4ebff3cf89be8e88833ed6dc27be	ece260a483f3f3c2
-3	3	1	24	\\x2c6b0940b352c03eac65fe3d6f92953fa9a8cbbebcbcbcbedd8724c00c582ebede5ce73e6042223c0430a0bf4d37733f2ef6623f9d06aebe8539693e4390be3de252493d59c1603e6771f1bdf12e0e40bb21eabf874299bf3eafe9bedbc6c43e	ece260a483f3f3c2
-4	4	1	24	\\x93e50840049dc73e4a45f53d71cf993f30dccfbe9f97bcbefb3324c0797e38be2c7ae53ec5b4ea3b45f5a2bfade2733fb574613f1bb0a5be430a643e8dcf893da4793f3d388b613e38ccdabd7c560d402257eabfd97a97bf3819e4be6c01c33e	ece260a483f3f3c2
+1	1	1	24	\\x2add14bfc6bdda3fc8808cbf8ea4c23f525146bf2dce303e92196ebfce08b8bdfb58adbef9c6a63c83b801c069c300bd837280bea927993f4311103f1c9e8dbfd7e1f0be5e31c63f925b0440d5ce493e71ef4fbf902587be935f823e178d29be	bc7c9b1541c7d18a
+2	2	1	24	\\x7d5916bf5958da3fe0e18bbfcbd9c13f614345bfca79323ef2356ebfa2cdc0bd4f24b0be8c85b33c649b01c0470712bdd3d480bea4ac993f12a50f3f8a6c8dbf142ef3bec5fcc73f484304407c0d473e420c4ebff3cf89be8e88833ed6dc27be	bc7c9b1541c7d18a
+3	3	1	24	\\x2c6b0940b352c03eac65fe3d6f92953fa9a8cbbebcbcbcbedd8724c00c582ebede5ce73e6042223c0430a0bf4d37733f2ef6623f9d06aebe8539693e4390be3de252493d59c1603e6771f1bdf12e0e40bb21eabf874299bf3eafe9bedbc6c43e	bc7c9b1541c7d18a
+4	4	1	24	\\x93e50840049dc73e4a45f53d71cf993f30dccfbe9f97bcbefb3324c0797e38be2c7ae53ec5b4ea3b45f5a2bfade2733fb574613f1bb0a5be430a643e8dcf893da4793f3d388b613e38ccdabd7c560d402257eabfd97a97bf3819e4be6c01c33e	bc7c9b1541c7d18a
 \.
 COPY public.void_decisions (collection, number) FROM stdin;
-ece260a483f3f3c2	2
-ece260a483f3f3c2	3
+bc7c9b1541c7d18a	2
+bc7c9b1541c7d18a	3
 \.
 SELECT pg_catalog.setval('public.access_keys_rowid_seq', 1, false);
 SELECT pg_catalog.setval('public.derived_results_id_seq', 6, true);

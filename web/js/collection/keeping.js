@@ -6,6 +6,7 @@ import { sidecarOf } from "../images/companions.js";
 import { reasonOf } from "../reason.js";
 import { criterionSettings, withCriterion } from "./criterion.js";
 import { categoryId } from "./decided-groups.js";
+import { noteOf } from "./kept-state.js";
 import { settingsAtStop, sliderSettings, stopName } from "./slider-stops.js";
 
 /** Groups found during the upload are replaced, so skip SigLIP and captioners. */
@@ -179,7 +180,8 @@ async function storeDecisions(id, log, groupings, numbers, { signal }) {
     const request = requestOf(decision, stored, numbers, (image) => log.numberOf(image));
     continues &&= !decision.action;
     if (request) {
-      const { group } = await withRetries(() => api.decide(id, api.ANY_REVISION, { ...request, continues }));
+      const note = decision.action && noteOf(decision.action);
+      const { group } = await withRetries(() => api.decide(id, api.ANY_REVISION, { ...request, continues, note }));
       if (decision.group !== null && group !== null) {
         stored.groups.set(decision.group, group);
       }

@@ -7,7 +7,7 @@ import { nameOfPlace } from "../insight/places.js";
 import { criterionOf, isByCategory, isOwn, withCriterion } from "./criterion.js";
 import { KeptContents } from "./kept-contents.js";
 import { readState } from "./kept-reading.js";
-import { actionOf, albumActionOf, lastStep, nextStep } from "./kept-state.js";
+import { actionOf, albumActionOf, lastStep, nextStep, noteOf } from "./kept-state.js";
 import { granularityOf, groupingAtStop, settingsAtStop, stopsOf } from "./slider-stops.js";
 import { StepSender } from "./step-sender.js";
 import { renameAction } from "./themes.js";
@@ -140,8 +140,8 @@ export class KeptCollection extends KeptContents {
 
   /** Using another theme's name merges the two. @param {string} theme @param {string} text */
   renameTheme(theme, text) {
-    const news = renameAction(this.themes, text);
-    return this.#editGroups(news.kind, [{ kind: "theme", theme, text }], news);
+    const action = renameAction(this.themes, text);
+    return this.#editGroups(action.kind, [{ kind: "theme", theme, text }], action);
   }
 
   /** The theme may be a new one. @param {string[]} keys @param {string} text */
@@ -239,9 +239,9 @@ export class KeptCollection extends KeptContents {
 
   /**
    * Send a step about the groups that are shown. It is also refused if a job has changed their members.
-   * @param {string} kind @param {api.Decision[]} decisions @param {Partial<Action>} [news]
+   * @param {string} kind @param {api.Decision[]} decisions @param {Partial<Action>} [action] by default, it is told by its group
    */
-  #editGroups(kind, decisions, news) {
+  #editGroups(kind, decisions, action) {
     const grouping = this.grouping.id;
     const keys = decisions.flatMap(({ group, groups = [] }) => [group, ...groups]).map(String);
     const members = () => JSON.stringify(keys.map((key) => this.cluster(key)?.ids.slice().sort()));
@@ -251,8 +251,11 @@ export class KeptCollection extends KeptContents {
       return members() !== before;
     };
     return this.#change(kind, async (seen) => {
-      const { followers } = await this.sender.decide(decisions.map((decision) => ({ ...decision, grouping })), seen, isOutdated);
-      return { news: { ...news, followers } };
+      const { group, text, kind: lastKind } = decisions[decisions.length - 1];
+      const title = text ?? (lastKind === "name" ? undefined : this.cluster(String(group))?.title); // The edit may change it.
+      const step = decisions.map((decision, i) => ({ ...decision, grouping, ...(i === 0 && { note: noteOf(action ?? { title }) }) }));
+      const { followers } = await this.sender.decide(step, seen, isOutdated);
+      return { news: { followers } };
     });
   }
 

@@ -11,6 +11,9 @@ import { makeGroup } from "./group.js";
  *   followers?: {image: number}[], undone?: boolean}} Action
  */
 
+const NOTED_KINDS = ["move", "merge", "rename", "mergeThemes", "moveToTheme"];
+const MAX_NOTED_TITLE = 300; // characters, which always fit into a note
+
 /** @type {(group: ServerGroup) => KeptGroup} */
 export function readGroup({ id, name, named_by_user: renamed, images, flagged, cover, members, hidden, pinned, score,
   first_taken_at: began, last_taken_at: date, theme, broad }) {
@@ -39,10 +42,27 @@ export function groupKeysOf(groups, others) {
 }
 
 /**
- * Converts a step to an action for undo-bar.js. A step that gathers images is told as that, whatever else it does.
- * @type {(step: MadeDecision[], titleOf: (key: string) => string) => Action}
+ * The note for a step's first decision. Its words must outlast the groups' names, and hold in every grouping.
+ * @type {(action: Partial<Action>) => string}
  */
-export function actionOf(step, titleOf) {
+export const noteOf = ({ kind, count, title, target }) => JSON.stringify({ kind, count, title: title?.slice(0, MAX_NOTED_TITLE), target });
+
+/** Any client may write a note, so only what fits an action is taken. @type {(note?: string) => Partial<Action>} */
+function readNote(note = "{}") {
+  try {
+    const { kind, count, title, target } = JSON.parse(note);
+    return { ...(NOTED_KINDS.includes(kind) && { kind }), ...(Number.isInteger(count) && { count }),
+      ...(typeof title === "string" && { title }), ...(typeof target === "string" && { target }) };
+  } catch {
+    return {};
+  }
+}
+
+/** Converts a step to an action for undo-bar.js. @type {(step: MadeDecision[], titleOf: (key: string) => string) => Action} */
+export const actionOf = (step, titleOf) => ({ ...plainActionOf(step, titleOf), ...readNote(step[0].note) });
+
+/** A step that gathers images is told as that, whatever else it does. @type {typeof actionOf} */
+function plainActionOf(step, titleOf) {
   const { kind, group, groups = [], into, images, text } = step.find((one) => one.kind === "gather") ?? step[step.length - 1];
   const key = group === null ? null : String(group);
   const name = step.find((one) => ["name", "gather", "split"].includes(one.kind) && one.text)?.text;

@@ -4,6 +4,7 @@
 import * as api from "../api/collections.js";
 import { ApiError } from "../api/client.js";
 import { capitalised } from "./group.js";
+import { noteOf } from "./kept-state.js";
 
 /**
  * @typedef {{decision: api.Decision, words: string, question?: api.ClassQuestion, doubted?: number[]}} Answer
@@ -131,9 +132,10 @@ export class Review extends EventTarget {
       const known = decision.into === "new" && this.state.classes.find(({ name }) => name === decision.text);
       const sent = known ? { kind: "gather", group: known.id, images: decision.images } : decision;
       const follow = (this.learns && this.waiting.length === 1) || "text" in sent;
+      const note = noteOf({ title: decision.text ?? this.classOf(decision.group ?? -1)?.name });
       try {
         const made = await sender.decide([...doubted.length > 0 ? [{ kind: "doubt", images: doubted }] : [], { ...sent, follow }]
-          .map((one) => ({ ...one, grouping: this.#grouping })), seen);
+          .map((one, i) => ({ ...one, grouping: this.#grouping, ...(i === 0 && { note }) })), seen);
         step.receipt = sender.last;
         this.#errors = this.#errors?.filter(({ image }) => !made.followers?.some((one) => one.image === image));
         await (follow && this.load().catch(() => {})); // The answer is saved, and the earlier questions will do.

@@ -470,7 +470,7 @@ static const char contents_and_heirs[] =
     "  ADD heirs bytea NOT NULL DEFAULT '';";
 
 static const char undo_steps[] =
-    "ALTER TABLE decisions ADD continues boolean NOT NULL DEFAULT false;";
+    "ALTER TABLE decisions ADD continues boolean NOT NULL DEFAULT false, ADD note text;";
 
 const struct ica_postgres_migration ica_postgres_migrations[] = {
     {1, images},

@@ -417,6 +417,7 @@ static enum ica_status visit_decision(const struct ica_database *database,
         .holds = ica_column_int(row, 10) != 0,
         .scope = ica_column_int64(row, 11),
         .theme = ica_column_string(row, 12),
+        .note = ica_column_string(row, 18),
         .may_be_merge = ica_column_int(row, 14) == 0,
     };
     int64_t *witnesses = numbers_at(row, 7, &decision.n_witnesses);
@@ -460,7 +461,7 @@ enum ica_status ica_collection_read_decisions(const struct ica_database *databas
         "SELECT number, kind, is_undone, decided, group_id, last_image, group_size,"
         "  witnesses, images, text, is_undone = 0 AND number NOT IN"
         "  (SELECT number FROM void_decisions WHERE collection = ?1), scope,"
-        "  theme, group_ids, tells_merges, contents, heirs, continues"
+        "  theme, group_ids, tells_merges, contents, heirs, continues, note"
         " FROM decisions WHERE collection = ?1 ORDER BY number",
         {ICA_AS_TEXT(id)}};
     struct ica_cursor rows = ica_cursor_stream(database, &sql, err);

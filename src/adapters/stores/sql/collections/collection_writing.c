@@ -275,8 +275,8 @@ static enum ica_status add_decision(const struct ica_database *database, const c
     const struct ica_sql insert = {
         "INSERT INTO decisions (collection, number, kind, is_undone, decided, group_id,"
         "  last_image, group_size, witnesses, images, text, scope, theme, group_ids, tells_merges,"
-        "  contents, continues)"
-        " VALUES (?1, ?2, ?3, 0, ?4, ?5, ?6, ?7, ?8, ?9, ?10, ?11, ?12, ?13, true, ?14, ?15)",
+        "  contents, continues, note)"
+        " VALUES (?1, ?2, ?3, 0, ?4, ?5, ?6, ?7, ?8, ?9, ?10, ?11, ?12, ?13, true, ?14, ?15, ?16)",
         {ICA_AS_TEXT(id), ICA_AS_INT(decision->number),
          ICA_AS_TEXT(ica_choice_name(ica_decision_kinds, (int)decision->kind)),
          ICA_AS_INT(decision->decided_s), ICA_AS_INT(decision->group),
@@ -286,7 +286,7 @@ static enum ica_status add_decision(const struct ica_database *database, const c
          ICA_AS_TEXT(decision->text), ICA_AS_INT(decision->scope), ICA_AS_TEXT(decision->theme),
          ICA_AS_BLOB(decision->groups, decision->n_groups * sizeof *decision->groups),
          ICA_AS_BLOB(decision->contents, decision->n_contents * sizeof *decision->contents),
-         ICA_AS_BOOL(decision->continues)}};
+         ICA_AS_BOOL(decision->continues), ICA_AS_TEXT(decision->note)}};
     enum ica_status status = ica_sql_execute(database, &close_undone, err);
     return status ? status : ica_sql_execute(database, &insert, err);
 }

@@ -499,7 +499,8 @@ static const struct ica_upgrade upgrades[] = {
             "ALTER TABLE decisions ADD COLUMN heirs BLOB NOT NULL DEFAULT x'';"},
 
     {.version = 22,
-     .sql = "ALTER TABLE decisions ADD COLUMN continues INTEGER NOT NULL DEFAULT 0;"},
+     .sql = "ALTER TABLE decisions ADD COLUMN continues INTEGER NOT NULL DEFAULT 0;"
+            "ALTER TABLE decisions ADD COLUMN note TEXT;"},
 
     /* This step stays last, as it reads groupings and decisions in the newest format. */
     {.version = 15, .run = ica_assignments_build},
@@ -548,8 +549,9 @@ static bool can_run(const struct ica_database *database, const char *sql)
 #define IMAGES_OF_FORMAT_15 WITH_TRAITS CORRECTED "0 AS duration_ms FROM main.images;"
 #define IMAGES_OF_FORMAT_18 WITH_TRAITS CORRECTED "duration_ms FROM main.images;"
 
-#define NO_DRAFTS    ", x'' AS drafts, 0 AS answers_stamp FROM main.groupings;"
-#define NO_CONTENTS  ", x'' AS contents, x'' AS heirs, 0 AS continues FROM main.decisions;"
+#define NO_DRAFTS ", x'' AS drafts, 0 AS answers_stamp FROM main.groupings;"
+#define NO_CONTENTS                                                                                \
+    ", x'' AS contents, x'' AS heirs, 0 AS continues, NULL AS note FROM main.decisions;"
 #define NO_GROUP_IDS ", x'' AS group_ids, 0 AS tells_merges" NO_CONTENTS
 
 #define TEXTS_VIEW "CREATE TEMP VIEW group_texts AS SELECT *, '' AS label, 0 AS is_broad"
@@ -727,7 +729,9 @@ static enum ica_status adapt(const struct ica_database *database, struct ica_err
     if (!status && !can_run(database, "SELECT heirs FROM main.decisions LIMIT 0")) {
         status = ica_database_run(database, format_21_view, err);
     }
-    return status ? status : ica_database_run(database, ADD_ZERO("decisions", "continues"), err);
+    return status
+               ? status
+               : ica_database_run(database, ADD_ZERO("decisions", "continues, NULL AS note"), err);
 }
 
 const struct ica_schema ica_collection_schema = {
