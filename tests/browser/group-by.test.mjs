@@ -122,6 +122,7 @@ pageTest("photos are grouped by colour and by typed names", () => server.url, RE
 
   await context.test("a name keeps its comma when names are added", async () => {
     const titles = async () => (await client.groups()).map(({ title }) => title);
+    await eventually(async () => assert.ok((await titles()).includes("Balloons")));
     await client.rename((await client.groups()).find(({ title }) => title === "Balloons").key, "Balloons, round");
     await eventually(async () => assert.ok((await titles()).includes("Balloons, round")));
     await client.button("mine.again").click();
