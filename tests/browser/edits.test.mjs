@@ -74,6 +74,18 @@ editTest("groups are merged by selecting them", async (client, page, groups) => 
   await eventually(async () => assert.deepEqual(await client.groups(), groups));
 });
 
+editTest("a merge by another group's name is one step", async (client, page, groups) => {
+  const [first, second] = groups;
+  await client.card(second.key).hover();
+  await client.card(second.key).locator(".card-rename").click();
+  await page.locator("input.rename").fill(first.title);
+  await page.keyboard.press("Enter");
+  await page.getByRole("dialog").getByRole("button", { name: t("edit.merge"), exact: true }).click();
+  await client.waitForCards(groups.length - 1);
+  await client.undo();
+  await eventually(async () => assert.deepEqual(await client.groups(), groups));
+}, { widths: [1440] });
+
 editTest("a card dropped on another is merged with it", async (client, page, groups) => {
   const [first, second] = groups;
   await client.card(second.key).locator(".card-text").dragTo(client.card(first.key).locator(".card-text"));

@@ -494,6 +494,9 @@ function adopt(run) {
 /** Adopt a grouping, store it, and give it an entry in the history, unless the address has asked for it. */
 function enter(run) {
   const asked = isInResults() && resultGrouping();
+  if (asked && shown?.collection.scope === run.collection.scope) {
+    noteInAddress({ group: null }); // Its key may be another group's in the new run.
+  }
   adopt(run);
   if (asked && criterionOf(asked.wanted) === run.collection.scope) {
     goToStop(asked.stop);
