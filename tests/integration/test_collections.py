@@ -98,6 +98,30 @@ class Collections(CollectionTest):
             self.assertEqual(server.decide(shop, kind="pin", group=red, continues=True).status, 400)
             self.assertEqual(turn("redo"), merged)
 
+    def test_decisions_made_on_other_groups(self):
+        with self.serve() as server:
+            shop = server.create("Shop", settings=TWO_GROUPS)
+            server.send(shop, photos(("red", 3), ("blue", 2)))
+            server.wait()
+            red = server.group_of(shop, "red-0")
+
+            def decide(**members):
+                return server.decide(shop, **{"last_image": 5, **members}).status
+
+            self.assertEqual(decide(kind="name", witnesses=[4], group_size=1, text="Sea"), 200)
+            self.assertEqual(decide(kind="name", witnesses=[1], group_size=1, text="Too few"), 200)
+            self.assertEqual(decide(kind="theme", theme="Unknown", text="Pets"), 200)
+            self.assertEqual(server.groups(shop), {"Sea": BLUE, RED: RED})
+            self.assertEqual(decide(kind="gather", witnesses=[2, 1], group_size=2, images=[1, 2, 5], groups=[]), 200)
+            self.assertEqual(server.group_of(shop, "blue-1"), red)
+            self.assertEqual([one["holds"] for one in server.get(shop + "/decisions")["decisions"]], [True, False, False, True])
+
+            for unknown in ({"last_image": 6}, {"witnesses": [6]}, {"group": 1000}):
+                self.assertEqual(decide(kind="name", group_size=1, **unknown), 404, unknown)
+            for wrong in ({"kind": "name"}, {"kind": "name", "into": "new"}, {"kind": "pin", "group": red},
+                          {"kind": "name", "group_size": 1, "witnesses": [1] * 257}):
+                self.assertEqual(decide(**wrong), 422, wrong)
+
     def test_sidecars(self):
         """An XMP file belongs to the image after it."""
         xmp = (pathlib.Path(__file__).resolve().parents[1] / "data/xmp/camera-raw.xmp").read_bytes()

@@ -8,7 +8,7 @@ import { criterionOf, isByCategory, isOwn, withCriterion } from "./criterion.js"
 import { KeptContents } from "./kept-contents.js";
 import { readState } from "./kept-reading.js";
 import { actionOf, albumActionOf, lastStep, nextStep, noteOf } from "./kept-state.js";
-import { granularityOf, groupingAtStop, settingsAtStop, stopsOf } from "./slider-stops.js";
+import { granularityOf, groupingAtStop, settingsAtStop, stopName, stopsOf } from "./slider-stops.js";
 import { StepSender } from "./step-sender.js";
 import { renameAction } from "./themes.js";
 
@@ -578,7 +578,7 @@ export class KeptCollection extends KeptContents {
         const base = groupings.find((one) => one.id === baseId) ?? this.baseGrouping;
         const [found, settings] = [groupingAtStop(groupings, base, granularity), settingsAtStop(base, granularity)];
         const isCurrent = found === base || Object.keys({ ...found?.settings, ...settings }).every((name) => found?.settings[name] === settings[name]);
-        return !found ? api.createGrouping(this.id, { name: `stop ${granularity} of ${base.id}`, settings })
+        return !found ? api.createGrouping(this.id, { name: stopName(base.id, granularity), settings })
           : isCurrent && !found.due ? { id: found.id, job: null }
             : api.changeGrouping(this.id, api.ANY_REVISION, found.id, isCurrent ? {} : { settings });
       });
