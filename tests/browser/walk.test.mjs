@@ -288,7 +288,7 @@ class Walk {
     await (goesBack && window.backToStart());
     await window.addPhotos([path]);
     model.photos.push(nameOf(path));
-    await this.#check({ aspect: shown.aspect });
+    await this.#check({ aspect: goesBack ? SUBJECT : shown.aspect });
     model.checkNamesAfterAdding(shown, window.shown);
     if (this.#other) {
       await this.#other.catchUp();
@@ -308,7 +308,7 @@ class Walk {
     this.#note("keeps the result");
     await this.window.keep();
     this.isKept = true;
-    this.model.keep();
+    this.model.keep(this.window.shown);
     await this.#checkSame();
   }
 

@@ -82,6 +82,7 @@ export class Model {
   done = [];
   undone = [];
   #nSteps = 0;
+  #aspectsWithMoves = new Set();
   /** @type {Map<string, {sorting: Sorting, why: string}>} by their conditions */
   #expected = new Map();
 
@@ -113,6 +114,9 @@ export class Model {
   take(step, view, isExact) {
     this.done.push({ ...step, aspect: view.aspect, id: this.#nSteps++ });
     this.undone = [];
+    if (movedBy(step).length > 0) {
+      this.#aspectsWithMoves.add(view.aspect);
+    }
     if (isExact && step.kind !== "unhide") {
       this.#expected.set(this.#conditionsOf(view), { sorting: after(view, step, this.done.map(({ name }) => name)), why: "The edit did not do just what it says" });
     }
@@ -133,12 +137,19 @@ export class Model {
     this.done.push(this.undone.pop());
   }
 
-  /** Where photos were moved, the server makes the automatic names anew. */
-  keep() {
-    for (const expected of this.#expected.values()) {
-      const { groups, loose, aspect } = expected.sorting;
-      const isEdited = [...this.done, ...this.undone].some((step) => step.aspect === aspect && movedBy(step).length > 0);
-      expected.sorting = { loose, groups: groups.map(({ title, photos }) => ({ photos, title: isEdited && !isTyped(title) ? null : title })) };
+  /**
+   * "Keep and search" stores the groups that are shown, and their slider. In the collection, other aspects get sliders with
+   * other stops, categories (which have no slider) learn from moves, and the automatic names of edited groups are made anew.
+   * @param {View} view
+   */
+  keep(view) {
+    for (const [conditions, expected] of this.#expected) {
+      const { groups, loose, aspect, stop } = expected.sorting;
+      const hasMoves = this.#aspectsWithMoves.has(aspect);
+      expected.sorting = { loose, groups: groups.map(({ title, photos }) => ({ photos, title: hasMoves && !isTyped(title) ? null : title })) };
+      if (stop === null ? hasMoves && conditions !== this.#conditionsOf(view) : aspect !== view.aspect) {
+        this.#expected.delete(conditions);
+      }
     }
   }
 
@@ -146,7 +157,7 @@ export class Model {
   checkNamesAfterAdding(before, view) {
     for (const { title, photos } of before.groups.filter((group) => isTyped(group.title))) {
       const now = groupOf(view, photos[0]);
-      if (without(now?.photos ?? [], this.photos.slice(-1)).join() === photos.join()) {
+      if (view.aspect === before.aspect && without(now?.photos ?? [], this.photos.slice(-1)).join() === photos.join()) {
         assert.equal(now.title, title, "A name is lost");
       }
     }
@@ -187,7 +198,8 @@ export class Model {
     /** All of `some` are in one group, with at least one of `others` unless any of those has left. */
     const haveJoined = (some, others) => {
       const members = groupOf(view, some[0])?.photos ?? [];
-      return without(some, members).length === 0 && (others.length === 0 || !isWhole(others) || within(others, members).length > 0);
+      const hasCompany = others.length === 0 || !isWhole(others) || within(others, members).length > 0;
+      return some.length === 0 || (without(some, members).length === 0 && hasCompany);
     };
     if (kind === "ungroup") {
       assert.deepEqual(without(photos, view.loose), [], lost);
