@@ -127,7 +127,7 @@ pageTest("groups become classes, which are reviewed and sort new photos", () => 
     await press("1");
     await eventually(async () => assert.deepEqual(await sizes(), sorted));
 
-    // The image that is unticked in the grid is the next question.
+    // The image that is unticked in the grid is the next question, also after a reload.
     await openTab("grid");
     await page.waitForURL(/mode=grid/);
     await page.reload();
@@ -137,6 +137,7 @@ pageTest("groups become classes, which are reviewed and sort new photos", () => 
     await view.getByRole("checkbox").first().uncheck();
     await press("Enter");
     await waitForConfirmed(3);
+    await page.reload();
     await openTab("images");
     assert.equal(await asked(), doubted);
 
@@ -157,7 +158,7 @@ pageTest("groups become classes, which are reviewed and sort new photos", () => 
     await press("0");
     await press("Backspace");
     assert.equal(await asked(), second);
-    await keyboard.type(`${kinds.get(second)}\n`);
+    await keyboard.type(`my ${kinds.get(second)}\n`);
     const third = await asked();
     held.resolve();
     await waitForConfirmed(5);
@@ -240,4 +241,47 @@ pageTest("My groups start from folders or names, keep what is confirmed, and ope
       assert.equal(classes.find(({ name }) => name === "clock")?.confirmed, 1);
     });
     await other.finish();
+  });
+
+pageTest("two browsers review at once, and neither overrules the other in silence", () => server.url,
+  { widths: [1440] }, async (page) => {
+    samples().filter((one) => KINDS.includes(kindOf(one))).forEach((path) => scratch.file(`shared/${basename(path)}`, readFileSync(path)));
+    const { id } = await ask("collections", { name: "Shared", folder: join(scratch.path, "shared") });
+    await ask(`collections/${id}/groupings`, { settings: { classes_from: 1 } });
+    await eventually(async () => assert.ok((await ask("jobs")).jobs.every(({ state }) => state === "done")));
+    const view = page.locator("ic-review");
+    const asked = () => page.locator("ic-review:not(:has([inert])) .review-question").getAttribute("data-image").then(Number);
+    const inForce = async () => (await ask(`collections/${id}/decisions`)).decisions.filter(({ undone }) => !undone).length;
+    const answerElsewhere = (image) => ask(`collections/${id}/decisions`, { kind: "gather", grouping: 2, into: "none", images: [image] });
+    const conflict = page.locator(".failures .notice", { hasText: t("error.title.changed") }).getByLabel(t("choose.dismiss"));
+    await page.goto(`${server.url}#/c/${id}`);
+    await new Client(page).openTab("review");
+
+    await asked();
+    await view.locator(".review-choice").first().dblclick();
+    await view.getByText(t("review.confirmed", { confirmed: 1, images: 20 })).waitFor();
+
+    // Without its polls, the page learns of the other answer only when it sends its own.
+    const second = await asked();
+    await page.evaluate(() => Object.defineProperty(document, "visibilityState", { value: "hidden", configurable: true }));
+    await answerElsewhere(second);
+    await page.keyboard.press("1");
+    await conflict.click();
+    await page.keyboard.press("Backspace");
+    await conflict.click();
+    assert.deepEqual([await inForce(), await view.getByText(t("review.undone")).count()], [2, 0]);
+
+    // An idle page follows.
+    await page.evaluate(() => delete document.visibilityState);
+    const third = await asked();
+    await answerElsewhere(third);
+    await view.getByText(t("review.confirmed", { confirmed: 3, images: 20 })).waitFor();
+    await eventually(async () => assert.notEqual(await asked(), third));
+
+    // After a reload, Undo has the collection's steps.
+    await page.reload();
+    await asked();
+    await page.keyboard.press("Backspace");
+    await view.getByText(t("edit.undone", { what: plural("edit.movedAway", 1) })).waitFor();
+    assert.equal(await inForce(), 2);
   });
