@@ -47,7 +47,9 @@ export class StepSender {
   #others = [];
   /** @type {Receipt|null} the next new decision in the log is this page's */
   #expected = null;
+  /** @type {api.Collection} as it was last read */
   #collection;
+  /** @type {api.Role} */
   #role;
   /** @type {api.MadeDecision[]} */
   #log;
