@@ -79,7 +79,8 @@ class Walk {
       [this.merge, 2, nGroups > 1], [this.mergeByName, 2, nGroups > 1], [this.hide, 3, isKept && photosIn(shown).length > 10],
       [this.undo, 4, shown.undo !== null], [this.redo, 6, shown.canRedo]];
     const others = [
-      [this.slide, 4, shown.lastStop > 0], [this.chooseAspect, shown.aspect === SUBJECT ? 2 : 6, true], [this.groupAgain, 2, !isKept],
+      [this.slide, 4, shown.aspect === SUBJECT], // The samples have no dates by which to cut trips.
+      [this.chooseAspect, shown.aspect === SUBJECT ? 2 : 6, true], [this.groupAgain, 2, !isKept],
       [this.addPhoto, 2, this.#later.length > 0], [this.reload, 2, true], [this.leaveAndGoBack, 2, true],
       [this.keep, this.log.length / 3, !isKept], [this.sendLink, this.windows.length > 1 ? 1 : 10, isKept],
       [this.visitHidden, 3, model.hidden.length > 0], [this.exportFolders, 1, true], [this.exportGallery, 1, true]];
@@ -125,10 +126,10 @@ class Walk {
     Object.assign(window, { shown: view, unseen: [], offered: { done: this.model.done.at(-1), undone: this.model.undone.at(-1) } });
   }
 
-  /** Nothing has changed, nor has the step that Undo names. */
+  /** Nothing has changed, not even the words of Undo. */
   #checkSame(window = this.window) {
     const { shown } = this.window;
-    return this.#check({ ...placeOf(shown), undoStep: shown.undoStep }, window);
+    return this.#check({ ...placeOf(shown), undo: shown.undo }, window);
   }
 
   async #catchUp(window) {

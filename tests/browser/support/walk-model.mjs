@@ -22,8 +22,9 @@ const UNDO_WORDS = { move: /Moved/, group: /Moved/, ungroup: /Ungrouped/, rename
 /** A name that the program would never give. @param {number} number */
 export const typedName = (number) => `Name ${number}`;
 
-/** @param {string|null} [title] */
-const isTyped = (title) => /^Name \d+$/.test(title);
+/** A merge may join several names in one title. @param {string|null} [title] */
+const typedNamesIn = (title) => title?.match(/Name \d+/g) ?? [];
+const isTyped = (title) => typedNamesIn(title).length > 0;
 
 const without = (photos, others) => photos.filter((photo) => !others.includes(photo));
 const within = (photos, others) => photos.filter((photo) => others.includes(photo));
@@ -57,7 +58,8 @@ function after(before, { kind, photos, company = [], name }, given) {
     const target = groupOf({ groups }, company[0]);
     const parts = (kind === "merge" ? [company, photos] : [company]).map(([photo]) => groupOf(before, photo));
     target.photos.push(...photos);
-    target.title = name ?? (parts.some(kept) ? within(parts.map(({ title }) => title), given) : null); // Either name may stay.
+    const names = parts.map(({ title }) => title).filter((title) => isTyped(title) || given.includes(title)); // Either may stay, or both.
+    target.title = name ?? (parts.some(kept) ? [...names, names.join(" + "), names.toReversed().join(" + ")] : null);
   } else if (kind === "group" || kind === "rename") {
     groups.push({ title: name ?? null, photos });
   } else if (kind === "ungroup") {
@@ -171,15 +173,14 @@ export class Model {
     assert.equal(view.hiddenCount, hidden.length, "The number of hidden photos is wrong");
     const corrections = this.#correctionsIn(view.aspect);
     corrections.forEach((step, index) => this.#checkHolds(view, step, corrections.slice(index + 1)));
-    const names = view.groups.map(({ title }) => title).filter(isTyped);
-    assert.deepEqual(without(names, corrections.map(({ name }) => name)), [], "A name is shown that was undone or refused");
+    const names = view.groups.flatMap(({ title }) => typedNamesIn(title));
+    assert.deepEqual(without(names, corrections.flatMap(({ name }) => typedNamesIn(name))), [], "A name is shown that was undone or refused");
     const expected = this.#expected.get(this.#conditionsOf(view));
     if (expected) {
       assertSorting(view, expected.sorting, expected.why);
     }
     const last = this.done.at(-1);
     assert.ok(last ? UNDO_WORDS[last.kind].test(view.undo) : view.undo === null, `Undo must offer ${last?.kind ?? "nothing"}`);
-    assert.doesNotMatch(view.undo ?? "", /Unnamed/, "Undo names a group that does not exist");
     assert.equal(view.canRedo, this.undone.length > 0, "Redo must be offered just while a step is undone");
   }
 

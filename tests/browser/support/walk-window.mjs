@@ -80,7 +80,6 @@ function readPage(redoWords) {
     stop: all("ic-granularity input")[0]?.valueAsNumber ?? null,
     lastStop: Number(all("ic-granularity input")[0]?.max ?? 0),
     undo: undo?.ariaLabel ?? null,
-    undoStep: undo?.ariaLabel.replace(/ (in)?to .*/, "") ?? null, // The name of a group may change.
     canRedo: all(".toolbar button").some(({ ariaLabel }) => ariaLabel === redoWords),
     hiddenCount: parseInt(all(".hidden-switch")[0]?.textContent ?? "0"),
     messages: all(".notice .text, .problem").map(({ textContent }) => textContent),
