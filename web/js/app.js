@@ -540,9 +540,9 @@ async function followAddress() {
   }
   const now = resultGrouping();
   if (document.body.dataset.view === "results" && (!now || criterionOf(now.wanted) !== shown.collection.scope)) {
-    const { group, image } = Object.fromEntries(addressValues());
+    const { theme, group, image } = Object.fromEntries(addressValues());
     history.replaceState({ ...history.state, view: "results" }, "", addressOfShown());
-    noteInAddress(now ? {} : { group, image });
+    noteInAddress(now ? {} : { theme, group, image });
   }
 }
 
