@@ -32,7 +32,7 @@ after(async () => {
   scratch.remove();
 });
 
-pageTest("people are found, corrected and forgotten", () => server.url, {}, async (page, _, context) => {
+pageTest("people are found, corrected and forgotten", () => server.url, { tolerate: /status of 412/ }, async (page, _, context) => {
   if (!existsSync(MODELS)) {
     context.skip("no face models at ICA_TEST_FACES");
     return;
@@ -59,8 +59,9 @@ pageTest("people are found, corrected and forgotten", () => server.url, {}, asyn
   await openPeople();
   await press(t("people.on"));
   await page.getByText(plural("people.count", 2)).waitFor();
-  await page.route(/\/decisions$/, async (route) => { // Another user's edit overtakes each of the page's.
-    if (route.request().method() === "POST") {
+  let attempts = 0;
+  await page.route(/\/decisions$/, async (route) => { // Another user's edit overtakes each of the page's, which is sent again.
+    if (route.request().method() === "POST" && attempts++ % 2 === 0) {
       const { ok } = await fetch(route.request().url(), { method: "POST",
         headers: { "content-type": "application/json", "if-match": "*" },
         body: JSON.stringify({ kind: "favourite", images: [1], on: true }) });
