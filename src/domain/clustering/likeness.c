@@ -10,9 +10,8 @@
 
 #include "domain/vectors/dot.h"
 
-#define NARROW_SHARE                                                                               \
-    0.65                  /* two images of a kind leave their mean this much of what is their own  \
-                           */
+/* The squared length of the mean of two images of a kind, apart from what all images share. */
+#define NARROW_SHARE 0.65
 #define LEAST_SQUARE 0.01 /* the mean of many unrelated images has no direction of its own */
 #define CHANCE       0.05 /* the likeness that a pair gains as its candidates grow e-fold */
 
