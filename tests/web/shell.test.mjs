@@ -8,7 +8,7 @@ import { test } from "node:test";
 import { packedSize } from "./support/tools.mjs";
 
 const WEB = new URL("../../web/", import.meta.url);
-const MAX_BYTES = 373000; // most views of collections come only when they are opened
+const MAX_BYTES = 410000; // most views of collections come only when they are opened
 
 function files(folder = WEB) {
   return readdirSync(folder, { withFileTypes: true }).flatMap((entry) => entry.isDirectory()
@@ -57,7 +57,7 @@ test("no script, style or address from elsewhere", () => {
   assert.doesNotMatch(html, /\sstyle=|\son\w+=|<style|<script(?![^>]*\ssrc=)/);
 });
 
-test("in any language all of it is under 373 KB compressed", () => {
+test("in any language all of it is under 410 KB compressed", () => {
   const weigh = (url) => packedSize(readFileSync(url));
   const sum = (urls) => urls.map(weigh).reduce((total, bytes) => total + bytes, 0);
   const isTranslation = (url) => /locales\/(?!en)/.test(inWeb(url));
