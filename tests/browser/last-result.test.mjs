@@ -126,6 +126,25 @@ pageTest("corrections outlast grouping again, added photos, another aspect, the 
     await undo.and(page.locator(":disabled")).waitFor();
   });
 
+pageTest("other photos replace a corrected result only if the user agrees", url, { widths: [1440] }, async (page) => {
+  const client = new Client(page);
+  const groups = await correct(client);
+  const startAgain = async (answer) => {
+    await client.choose(samples(4).filter((path) => !PHOTOS.includes(path)));
+    await client.start();
+    await page.getByRole("dialog", { name: t("last.replaceTitle") }).getByRole("button", { name: t(answer) }).click();
+  };
+  await client.restart();
+  await startAgain("edit.cancel");
+  await client.button("choose.backToResult").click();
+  await eventually(async () => assert.deepEqual(await client.groups(), groups));
+
+  await page.goto("about:blank");
+  await page.goto(url());
+  await startAgain("last.replace");
+  await client.results.getByRole("heading", { level: 1, name: /^6 photos:/ }).waitFor();
+});
+
 pageTest("photos that the browser has no room for are chosen again", url, { widths: [360] }, async (page) => {
   const client = new Client(page);
   const protocol = await page.context().newCDPSession(page);

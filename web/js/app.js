@@ -338,7 +338,7 @@ async function takeChosen() {
     }
     await backToResult();
   } else if (startsAtOnce.checked && (server || await askServer()) && !chooser.hidden && !chooser.isBlocked) {
-    await work();
+    await groupChosen();
   }
 }
 
@@ -356,6 +356,25 @@ function logForChosen() {
   const replaced = new Set(known.filter(({ id, file }) => shown.images.get(id).file !== file).map(({ id }) => id));
   return replaced.size === known.length ? undefined
     : replaced.size > 0 ? shown.collection.log.without(replaced) : shown.collection.log;
+}
+
+/** Whether the last result has corrections that a run of the chosen images would not take over. */
+async function wouldLoseCorrections() {
+  if (shown) {
+    return shown.collection.canUndo && !logForChosen();
+  }
+  const { edits } = await last.find() ?? {};
+  return edits?.format === 2 ? edits.log.decisions.some(({ undone }) => !undone) : edits?.journal.length > 0;
+}
+
+async function groupChosen() {
+  if (await wouldLoseCorrections()) {
+    const { askIfSure } = await import("./ui/sheet.js");
+    if (!await askIfSure(t("last.replaceTitle"), t("last.replaceWhy"), t("last.replace"))) {
+      return;
+    }
+  }
+  await work();
 }
 
 /**
@@ -621,7 +640,7 @@ async function begin() {
 last.addEventListener("change", () => shown && results.querySelector(".keep")?.replaceWith(noteOnKeeping()));
 chooser.notices = notices;
 chooser.store = images;
-chooser.addEventListener("start", () => work());
+chooser.addEventListener("start", groupChosen);
 chooser.addEventListener("coming", () => chooser.takesDrops && chooseFromResult());
 chooser.addEventListener("chosen", () => (chooser.takesDrops ? joinResult() : takeChosen()));
 progress.addEventListener("cancel", () => abort?.abort());

@@ -1068,6 +1068,9 @@ export default {
       + "again to continue.",
     forgotten: "The groups and their photos were removed from this browser.",
     discard: "Discard",
+    replaceTitle: "Replace your last groups?",
+    replaceWhy: "You have corrected them. Grouping other photos discards those corrections.",
+    replace: "Replace",
   },
   tabs: {
     photos: "Photos",

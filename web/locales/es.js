@@ -1076,6 +1076,9 @@ export default {
     needsPhotos: "Tus últimos grupos y cambios siguen aquí, pero no sus fotos. Vuelve a elegir las mismas para continuar.",
     forgotten: "Los grupos y sus fotos se eliminaron de este navegador.",
     discard: "Descartar",
+    replaceTitle: "¿Reemplazar tus últimos grupos?",
+    replaceWhy: "Los has corregido. Al agrupar otras fotos se descartan esas correcciones.",
+    replace: "Reemplazar",
   },
   tabs: {
     photos: "Fotos",

@@ -1079,6 +1079,9 @@ export default {
     needsPhotos: "Seus últimos grupos e alterações ainda estão aqui, mas não as fotos. Escolha as mesmas de novo para continuar.",
     forgotten: "Os grupos e as fotos foram removidos deste navegador.",
     discard: "Descartar",
+    replaceTitle: "Substituir seus últimos grupos?",
+    replaceWhy: "Você os corrigiu. Agrupar outras fotos descarta essas correções.",
+    replace: "Substituir",
   },
   tabs: {
     photos: "Fotos",

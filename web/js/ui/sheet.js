@@ -31,6 +31,19 @@ export function openSheet(title, content, { canClose = () => true, className = "
 }
 
 /**
+ * Ask before something that cannot be undone.
+ * @param {string} title @param {string} consequence @param {string} submit
+ * @returns {Promise<boolean>}
+ */
+export function askIfSure(title, consequence, submit) {
+  const dialog = openSheet(title, [element("p", {}, consequence),
+    element("p", { className: "sheet-buttons" },
+      button("button", t("edit.cancel"), () => dialog.close()),
+      button("button primary", submit, () => dialog.close("sure")))]);
+  return new Promise((resolve) => dialog.addEventListener("close", () => resolve(dialog.returnValue === "sure")));
+}
+
+/**
  * @typedef {object} NameQuestion
  * @property {string} title
  * @property {string} submit

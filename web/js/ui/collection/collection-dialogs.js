@@ -8,7 +8,7 @@ import { language, plural, t } from "../../i18n.js";
 import { ClusterOptions } from "../cluster-options.js";
 import { button, element } from "../element.js";
 import { reportFailure } from "../notice-list.js";
-import { openSheet, problemLine } from "../sheet.js";
+import { askIfSure, openSheet, problemLine } from "../sheet.js";
 import { browseFolders, folderName } from "./folder-browser.js";
 
 /** @typedef {import("../../collection/kept-collection.js").KeptCollection} KeptCollection */
@@ -100,18 +100,8 @@ export async function askTextReading({ id }) {
  * @returns {Promise<boolean>}
  */
 export function askForget({ name, folder, count }) {
-  return new Promise((resolve) => {
-    let sure = false;
-    const why = folder ? t("kept.forgetFolder", { folder }) : plural("kept.forgetSent", count);
-    const dialog = openSheet(t("kept.forgetTitle", { name }), [element("p", {}, why),
-      element("p", { className: "sheet-buttons" },
-        button("button", t("edit.cancel"), () => dialog.close()),
-        button("button primary", t("kept.forget"), () => {
-          sure = true;
-          dialog.close();
-        }))]);
-    dialog.addEventListener("close", () => resolve(sure));
-  });
+  const why = folder ? t("kept.forgetFolder", { folder }) : plural("kept.forgetSent", count);
+  return askIfSure(t("kept.forgetTitle", { name }), why, t("kept.forget"));
 }
 
 /** Show which keys share a collection, and let its owner change that. @param {KeptCollection} collection */
