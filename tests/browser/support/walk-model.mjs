@@ -8,8 +8,8 @@ import assert from "node:assert/strict";
 /**
  * @typedef {{title: string|null, photos: string[]}} Group a null title stands for any that nobody typed
  * @typedef {{groups: Group[], loose: string[]}} Sorting
- * @typedef {Sorting & {aspect: string, stop: number|null, undo: string|null, canRedo: boolean, hiddenCount: number}} View
- *   `stop` is the slider's, and `undo` the words of that button
+ * @typedef {Sorting & {aspect: string, stop: number|null, addressedStop: string|null, undo: string|null, canRedo: boolean,
+ *   hiddenCount: number}} View `stop` is the slider's, and `undo` the words of that button
  * @typedef {object} Step one action of a user
  * @property {"move"|"group"|"ungroup"|"rename"|"merge"|"hide"|"unhide"} kind
  * @property {string[]} photos
@@ -84,6 +84,7 @@ export class Model {
   done = [];
   undone = [];
   #nSteps = 0;
+  #nKept = Infinity; // photos
   #aspectsWithMoves = new Set();
   /** @type {Map<string, {sorting: Sorting, why: string}>} by their conditions */
   #expected = new Map();
@@ -104,8 +105,10 @@ export class Model {
   }
 
   /** All that the groups may depend on. */
-  #conditionsOf({ aspect, stop }) {
-    return JSON.stringify([aspect, stop, this.photos.length, this.hidden, this.#correctionsIn(aspect).map(({ id }) => id)]);
+  #conditionsOf({ aspect, stop, addressedStop }) {
+    // A collection that has grown has other stops. The groups that it had may lie between two, and only the address tells.
+    const cut = this.photos.length > this.#nKept ? addressedStop : stop;
+    return JSON.stringify([aspect, cut, this.photos.length, this.hidden, this.#correctionsIn(aspect).map(({ id }) => id)]);
   }
 
   /**
@@ -145,6 +148,7 @@ export class Model {
    * @param {View} view
    */
   keep(view) {
+    this.#nKept = this.photos.length;
     for (const [conditions, expected] of this.#expected) {
       const { groups, loose, aspect, stop } = expected.sorting;
       const hasMoves = this.#aspectsWithMoves.has(aspect);
@@ -205,7 +209,9 @@ export class Model {
     if (kind === "ungroup") {
       assert.deepEqual(without(photos, view.loose), [], lost);
     } else if (kind === "merge") { // Which of the two groups joins the other is up to the program.
-      assert.ok(haveJoined(photos, company) || haveJoined(without(company, gone), step.photos), lost);
+      // In a collection's categories, a merge confirms no photo, so each may follow a later move of a similar one.
+      const mayFollow = this.#nKept < Infinity && view.stop === null && later.some((one) => one.kind !== "merge" && movedBy(one).length > 0);
+      assert.ok(mayFollow || haveJoined(photos, company) || haveJoined(without(company, gone), step.photos), lost);
     } else if (kind !== "rename") {
       assert.ok(haveJoined(photos, company), lost);
     }

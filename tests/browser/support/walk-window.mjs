@@ -13,6 +13,8 @@ import { inOrder } from "./walk-model.mjs";
 
 /** So tall that the lists have all their photos in the page, and so coarse that drawing them costs little. */
 const SCREEN = { viewport: { width: 1440, height: 1600 }, deviceScaleFactor: 0.5, reducedMotion: "reduce" };
+/** What an outdated page meets: a conflict, or no names to suggest for a group that was merged away. */
+const OUTDATED = /status of (409|412|404.*\/suggestions)/;
 const PATHS = hashesOf(samples());
 
 export const nameOf = (path) => basename(path, ".jpg");
@@ -78,6 +80,7 @@ function readPage(redoWords) {
     loose: all("[data-place=unclustered]", wall).flatMap(photosIn),
     aspect: all(".group-by :is([aria-pressed=true], [aria-current] b)")[0]?.textContent,
     stop: all("ic-granularity input")[0]?.valueAsNumber ?? null,
+    addressedStop: new URLSearchParams(location.hash.split("?")[1]).get("stop"),
     lastStop: Number(all("ic-granularity input")[0]?.max ?? 0),
     undo: undo?.ariaLabel ?? null,
     canRedo: all(".toolbar button").some(({ ariaLabel }) => ariaLabel === redoWords),
@@ -99,7 +102,7 @@ export class Window extends Client {
 
   /** @param {string} label for the list of steps @param {string} url */
   static async open(label, url) {
-    const page = await openPage("about:blank", { ...SCREEN, tolerate: /status of 4(09|12)/ }); // conflicts
+    const page = await openPage("about:blank", { ...SCREEN, tolerate: OUTDATED });
     const window = Object.assign(new Window(page), { label });
     page.allow(new URL(url).origin);
     page.on("request", (request) => {
