@@ -60,7 +60,8 @@ function chooseLook() {
 }
 
 /** Runs in the page. The middle of the first such control that is shown, if it is enabled and nothing covers it. */
-function findControl([selector, words]) {
+async function findControl([selector, words]) {
+  await new Promise((resolve) => { requestAnimationFrame(() => setTimeout(resolve)); }); // A menu is placed after it opens.
   const control = [...document.querySelectorAll(selector)]
     .find((node) => node.checkVisibility() && (!words || [node.textContent, node.ariaLabel].includes(words)));
   control?.scrollIntoView({ block: "nearest" });
