@@ -35,5 +35,5 @@ test("the grouping and the stop stay when the place or the view changes", () => 
   visit("/#/c/x/search?grouping=2&stop=0.3&words=dog");
   assert.equal(addressWith({}, "/c/x/map"), "/#/c/x/map?grouping=2&stop=0.3");
   noteInAddress({ stop: null });
-  assert.equal(location.hash, "#/c/x/search?grouping=2&words=dog");
+  assert.equal(globalThis.location.hash, "#/c/x/search?grouping=2&words=dog");
 });
