@@ -67,6 +67,7 @@ struct tally {
     size_t n_found;                        /* assigned by clustering, not counting removed images */
     size_t n_shared;
     const struct ica_group_text *text; /* the effective text, or NULL */
+    bool has_undone_text;              /* tied to an undone edit, which may be another group's */
 };
 
 struct loader {
@@ -105,7 +106,7 @@ static enum ica_status count_group(void *context, struct ica_group_count count,
     }
     loader->n_groups++;
     tally->n_images = count.n_images;
-    tally->is_examined = !group_counts_has(loader->before, count);
+    tally->is_examined = tally->has_undone_text || !group_counts_has(loader->before, count);
     return tally->is_examined
                ? read_members(loader->queries, loader->id, count.group, &tally->members, err)
                : ICA_OK;
@@ -154,6 +155,8 @@ static void choose_texts(const struct loader *loader)
         struct tally *tally = tally_of(loader, text->group);
         if (tally && text->decision <= loader->states->last_membership_edit) {
             tally->text = text;
+        } else if (tally) {
+            tally->has_undone_text = true;
         }
     }
 }

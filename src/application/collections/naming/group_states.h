@@ -49,7 +49,8 @@ struct ica_group_states {
     size_t n;                       /* also 0 if the grouping is missing or awaits recomputation */
 };
 
-/* Only the members of groups that differ from `before` are read; the others count as up to date.
+/* Only the members of groups that differ from `before`, or whose text was undone, are read; the
+ * others count as up to date.
  * To be cleared whatever is returned. ICA_ENOMEM, and what the queries fail with. */
 enum ica_status ica_group_states_load(struct ica_group_states *states,
                                       struct ica_collection_queries *queries, int64_t grouping,
