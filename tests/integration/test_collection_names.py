@@ -110,6 +110,15 @@ class QuickNames(Case):
         self.assertNotEqual(self.names()[self.clocks], self.first[self.clocks])
 
     @support.no_new_threads
+    def test_a_later_grouping_keeps_its_names_when_another_groups_edit_is_undone(self) -> None:
+        new = self.decide(kind="gather", into="new", images=self.images("mug-1", "mug-2"))
+        self.decide(kind="gather", group=self.clocks, images=self.images("traffic-light-1"))
+        later = self.server.send_json("POST", self.path + "/groupings", {"settings": {"granularity": "-0.1"}}, "*").json["id"]
+        self.server.wait()
+        self.turn("undo")
+        self.assertIn("mug", self.server.get(f"{self.path}/groups/{new}?grouping={later}")["name"] or "")
+
+    @support.no_new_threads
     def test_an_edit_examines_only_the_groups_that_it_touches(self) -> None:
         mugs = self.group_of("mug-1")
         with contextlib.closing(sqlite3.connect(self.store / "collections.db", timeout=PATIENCE_S)) as store, store:
