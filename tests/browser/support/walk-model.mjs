@@ -209,8 +209,9 @@ export class Model {
     if (kind === "ungroup") {
       assert.deepEqual(without(photos, view.loose), [], lost);
     } else if (kind === "merge") { // Which of the two groups joins the other is up to the program.
-      // In a collection's categories, a merge confirms no photo, so each may follow a later move of a similar one.
-      const mayFollow = this.#nKept < Infinity && view.stop === null && later.some((one) => one.kind !== "merge" && movedBy(one).length > 0);
+      // In a collection's categories, a merge confirms no photo, so each may follow the move of a similar one.
+      const mayFollow = this.#nKept < Infinity && view.stop === null
+        && this.#correctionsIn(view.aspect).some((one) => one.kind !== "merge" && movedBy(one).length > 0);
       assert.ok(mayFollow || haveJoined(photos, company) || haveJoined(without(company, gone), step.photos), lost);
     } else if (kind !== "rename") {
       assert.ok(haveJoined(photos, company), lost);
