@@ -131,6 +131,7 @@ const EFFECTS = {
     await client.button("lightbox.pause").waitFor();
     await page.keyboard.press("Escape");
     await page.locator("dialog[open]").waitFor({ state: "detached" });
+    await page.waitForURL((url) => !url.hash.includes("image=")); // The way back in the history would undo the next step.
   },
   async similar({ page, ids, start, url }) {
     await start();
@@ -153,8 +154,8 @@ class Visit {
   }
 
   async open(address = this.view.address()) {
+    await this.page.goto("about:blank"); // Otherwise the last view's photos could be taken for this one's.
     await this.page.goto(family.url(address));
-    await this.page.reload(); // Otherwise the last view's photos could be taken for this one's.
     await this.page.evaluate(() => delete window.showSaveFilePicker);
     await this.#reset();
   }
