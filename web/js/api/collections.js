@@ -47,7 +47,7 @@ import { ApiError, info, problem } from "./client.js";
  *   person?: number, other?: number, faces?: number[], album?: number, before?: number, follow?: boolean,
  *   continues?: boolean, note?: string, last_image?: number, witnesses?: number[], group_size?: number}} Decision
  * @typedef {{id: number, kind: string, group: number|null, images: number[], text: string|null,
- *   groups?: number[], into?: string, instead?: number[], album?: number, theme?: string,
+ *   groups?: number[], into?: "new"|"none", instead?: number[], album?: number, theme?: string,
  *   undone: boolean, redoable: boolean, holds: boolean, continues: boolean, note?: string}} MadeDecision
  * @typedef {{revision: Revision, group: number|null, followers?: {image: number}[], files?: MoveOutcome}} Decided
  * @typedef {{file: Blob, name: string, sidecar?: {file: Blob, path: string}}} NamedFile an image, and its
