@@ -165,6 +165,7 @@ class Safety(CollectionTest):
         self.write([("IMG_1.xmp", xmp(PROPERTIES[1]))])
         database = sqlite3.connect(self.store / "collections.db", isolation_level=None)
         self.addCleanup(database.close)
+        database.executescript("ALTER TABLE decisions DROP COLUMN continues; ALTER TABLE decisions DROP COLUMN note")
         database.executescript("ALTER TABLE decisions DROP COLUMN contents; ALTER TABLE decisions DROP COLUMN heirs")
         database.execute("ALTER TABLE collections DROP COLUMN chosen_grouping")
         database.executescript("DROP TRIGGER image_redrawn; ALTER TABLE decisions DROP COLUMN tells_merges; ALTER TABLE jobs DROP COLUMN is_known_only")

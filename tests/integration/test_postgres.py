@@ -227,7 +227,7 @@ class Doctor(PostgresTest):
         self.assertIn("created at first use", self.doctor()["database"])
         self.assertEqual(self.sql(TABLES), [("0",)])
         self.command("list", *self.blobs)
-        self.assertRegex(self.doctor()["database"], rf"{self.name}, PostgreSQL [\d.]+, format 12")
+        self.assertRegex(self.doctor()["database"], rf"{self.name}, PostgreSQL [\d.]+, format 13")
 
     def test_it_names_what_is_wrong(self):
         self.assertIn("does not exist", self.doctor(self.postgres.url_of("missing"))["database"])
