@@ -17,6 +17,7 @@ struct fold {
     const int64_t *numbers; /* image numbers, ascending */
     size_t n;
     size_t *slots;       /* per image, or NOWHERE */
+    bool *is_decided;    /* per image: a decision has placed it */
     uint32_t *positions; /* per image, within the group that it was placed in */
     int64_t *ids;        /* per slot */
     bool *is_used;       /* per slot: an image was found in it, or moved into it later */
@@ -141,6 +142,7 @@ static enum ica_status fold_init(struct fold *fold, const struct ica_grouping *f
                                  struct ica_error *err)
 {
     fold->slots = ica_scratch_array(&fold->memory, fold->n, sizeof *fold->slots);
+    fold->is_decided = ica_scratch_array(&fold->memory, fold->n, sizeof *fold->is_decided);
     fold->positions = ica_scratch_array(&fold->memory, fold->n, sizeof *fold->positions);
     fold->ids =
         ica_scratch_array(&fold->memory, found->n_assignments + n_decisions, sizeof *fold->ids);
@@ -187,6 +189,19 @@ static void move(struct fold *fold, size_t image, size_t slot)
         }
     }
     fold->slots[image] = slot;
+    fold->is_decided[image] = true;
+}
+
+/* The grouping has left all witnesses ungrouped. They form their group again, unless the user has
+ * taken them out of it. */
+static void reunite(struct fold *fold, const struct ica_decision *decision, size_t slot)
+{
+    for (size_t i = 0; i < decision->n_witnesses; i++) {
+        size_t image = ica_number_find(fold->numbers, fold->n, decision->witnesses[i]);
+        if (image != NOWHERE && !fold->is_decided[image]) {
+            move(fold, image, slot);
+        }
+    }
 }
 
 /* Give a new group the theme of most of its images, judged by a sample. */
@@ -240,6 +255,8 @@ static bool gather(struct fold *fold, const struct ica_decision *decision)
     struct majority group = find_majority(fold, decision->witnesses, decision->n_witnesses, slot);
     if (slot != NOWHERE && group.slot != NOWHERE) {
         slot = group.slot;
+    } else if (slot != NOWHERE) {
+        reunite(fold, decision, slot);
     }
     fold->last_target = slot == NOWHERE ? ICA_NO_CLUSTER : fold->ids[slot];
     if (fold->has_themes && ica_decision_creates_group(decision)) {

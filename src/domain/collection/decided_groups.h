@@ -48,7 +48,8 @@ struct ica_decided_groups {
  * lists the existing images, ascending. Assignments of other images are ignored, and unassigned
  * images are in no group.
  *
- * A gather decision moves images to the group that now has most of its witnesses. Other decisions
+ * A gather decision moves images to the group that now has most of its witnesses. If the grouping
+ * has left all of those ungrouped, they form a group with the images. Other decisions
  * apply to the group that has more than half of them, unless it is more than twice the size of the
  * original group, not counting images added later. A decision without witnesses, or whose witnesses
  * have all gone, finds its group by id.

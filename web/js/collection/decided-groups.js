@@ -37,6 +37,8 @@ class Replay {
   slots = new Map();
   /** @type {Map<string, Slot|null>} by image; the one that was moved last comes last */
   places = new Map();
+  /** @type {Set<string>} the images that a decision has placed */
+  #decided = new Set();
   #rules;
 
   /** @param {Found[]} found @param {string[]} ungrouped @param {Rules} rules */
@@ -96,10 +98,20 @@ class Replay {
     return { slot, nInSlot: homes.filter((home) => home === slot).length, nPresent: present.length };
   }
 
+  /**
+   * The grouping has left all witnesses ungrouped. They form their group again, unless the user has taken them out of it.
+   * @param {string[]} witnesses @param {Slot} slot
+   */
+  #reunite(witnesses, slot) {
+    witnesses.filter((image) => this.places.get(image) === null && !this.#decided.has(image) && !this.#rules.byCategory)
+      .forEach((image) => this.#move(image, slot));
+    return slot;
+  }
+
   /** @param {Decision} decision */
   #gather(decision) {
     const { group, groupSize, groups, images = [], text = "" } = decision;
-    const slot = group === null ? null : this.#majority(decision).slot ?? this.#slot(group);
+    const slot = group === null ? null : this.#majority(decision).slot ?? this.#reunite(decision.witnesses, this.#slot(group));
     const isNew = groupSize === 0;
     if (slot && isNew) {
       slot.name = text;
@@ -108,6 +120,7 @@ class Replay {
     const moving = (this.#rules.byCategory && groups ? groups.flatMap((id) => [...this.slots.get(id)?.members ?? []]) : images)
       .filter((image) => this.places.has(image) && this.places.get(image) !== slot);
     moving.forEach((image) => this.#move(image, slot));
+    images.forEach((image) => this.#decided.add(image));
     if (slot && (isNew || groups) && moving.length > 0) {
       slot.formedOf = [...slot.members];
     }
