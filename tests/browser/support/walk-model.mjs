@@ -153,7 +153,7 @@ export class Model {
       const { groups, loose, aspect, stop } = expected.sorting;
       const hasMoves = this.#aspectsWithMoves.has(aspect);
       expected.sorting = { loose, groups: groups.map(({ title, photos }) => ({ photos, title: hasMoves && !isTyped(title) ? null : title })) };
-      if (stop === null ? hasMoves && conditions !== this.#conditionsOf(view) : aspect !== view.aspect) {
+      if (stop === null ? hasMoves : aspect !== view.aspect) {
         this.#expected.delete(conditions);
       }
     }
