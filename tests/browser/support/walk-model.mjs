@@ -80,7 +80,7 @@ function assertSorting(shown, wanted, why) {
 }
 
 export class Model {
-  /** @type {(Step & {aspect: string, id: number})[]} */
+  /** @type {(Step & {aspect: string, id: number, target?: string})[]} */
   done = [];
   undone = [];
   #nSteps = 0;
@@ -117,7 +117,7 @@ export class Model {
    * @param {boolean} isExact whether it changes no other photo, and `view` was up to date
    */
   take(step, view, isExact) {
-    this.done.push({ ...step, aspect: view.aspect, id: this.#nSteps++ });
+    this.done.push({ ...step, aspect: view.aspect, id: this.#nSteps++, target: groupOf(view, step.company?.[0])?.title });
     this.undone = [];
     if (movedBy(step).length > 0) {
       this.#aspectsWithMoves.add(view.aspect);
@@ -214,7 +214,9 @@ export class Model {
         && this.#correctionsIn(view.aspect).some((one) => one.kind !== "merge" && movedBy(one).length > 0);
       assert.ok(mayFollow || haveJoined(photos, company) || haveJoined(without(company, gone), step.photos), lost);
     } else if (kind !== "rename") {
-      assert.ok(haveJoined(photos, company), lost);
+      // A category learns, so the photos that it had before the move may leave it. Its name tells that the move holds.
+      const areInCategory = view.stop === null && step.target && photos.every((photo) => groupOf(view, photo)?.title === step.target);
+      assert.ok(areInCategory || haveJoined(photos, company), lost);
     }
     const named = movedBy(step).length > 0 ? movedBy(step) : step.photos;
     // A name goes to the group with most of its photos, unless that was over twice as large before the later steps.
