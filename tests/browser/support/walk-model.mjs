@@ -86,6 +86,7 @@ export class Model {
   #nSteps = 0;
   #nKept = Infinity; // photos
   #aspectsWithMoves = new Set();
+  #hasHidden = false;
   /** @type {Map<string, {sorting: Sorting, why: string}>} by their conditions */
   #expected = new Map();
 
@@ -119,6 +120,7 @@ export class Model {
   take(step, view, isExact) {
     this.done.push({ ...step, aspect: view.aspect, id: this.#nSteps++, target: groupOf(view, step.company?.[0])?.title });
     this.undone = [];
+    this.#hasHidden ||= isHiding(step);
     if (movedBy(step).length > 0) {
       this.#aspectsWithMoves.add(view.aspect);
     }
@@ -136,10 +138,22 @@ export class Model {
 
   undo() {
     this.undone.push(this.done.pop());
+    this.#learnAgain(this.undone.at(-1));
   }
 
   redo() {
     this.done.push(this.undone.pop());
+    this.#learnAgain(this.done.at(-1));
+  }
+
+  /** Categories learn at each correction, from the photos that are visible then. After hiding, they may guess otherwise. */
+  #learnAgain(step) {
+    const mayDiffer = this.#hasHidden && !isHiding(step) && this.#aspectsWithMoves.has(step.aspect);
+    for (const [conditions, { sorting }] of mayDiffer ? this.#expected : []) {
+      if (sorting.aspect === step.aspect && sorting.stop === null) {
+        this.#expected.delete(conditions);
+      }
+    }
   }
 
   /**
