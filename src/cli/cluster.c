@@ -3,8 +3,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "application/runs/categories.h"
-#include "application/runs/person_groups.h"
+#include "application/people/person_groups.h"
+#include "application/sorting/categories.h"
 #include "base/memory.h"
 #include "cli/cluster_output.h"
 #include "cli/cluster_run.h"

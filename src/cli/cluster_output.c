@@ -7,7 +7,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "application/runs/gallery_pictures.h"
+#include "application/media/gallery_pictures.h"
 #include "base/memory.h"
 #include "cli/console.h"
 #include "cli/copies/copy_target.h"

@@ -2,8 +2,8 @@
 /* Opens a clustering run with the settings of the `cluster` command. */
 #include "cli/cluster_run.h"
 
-#include "application/runs/categories.h"
-#include "application/runs/user_vocabulary.h"
+#include "application/describing/user_vocabulary.h"
+#include "application/sorting/categories.h"
 
 enum ica_status ica_cluster_run_open(struct ica_run **out, const struct ica_engine *engine,
                                      const struct ica_settings *settings, uint32_t thumbnail_side,

@@ -3,7 +3,7 @@
 #ifndef ICA_CLI_LIKE_H
 #define ICA_CLI_LIKE_H
 
-#include "application/runs/learnt_classes.h"
+#include "application/sorting/learnt_classes.h"
 #include "cli/collections/collection_command.h"
 #include "cli/feed.h"
 #include "ports/group_list.h"

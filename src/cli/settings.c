@@ -10,8 +10,8 @@
 #include <strings.h>
 #include <sys/stat.h>
 
-#include "application/runs/categories.h"
-#include "application/runs/user_vocabulary.h"
+#include "application/describing/user_vocabulary.h"
+#include "application/sorting/categories.h"
 #include "base/file_io.h"
 #include "base/outside_links.h"
 #include "base/text_file.h"

@@ -3,7 +3,7 @@
 #ifndef ICA_EXPORTS_CLASSIFIER_FILE_H
 #define ICA_EXPORTS_CLASSIFIER_FILE_H
 
-#include "application/runs/learnt_classes.h"
+#include "application/sorting/learnt_classes.h"
 
 #define ICA_MAX_CLASSIFIER_BYTES ((size_t)256 << 20)
 

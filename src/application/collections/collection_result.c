@@ -18,7 +18,7 @@
 #include "application/collections/naming/group_names.h"
 #include "application/collections/naming/single_themes.h"
 #include "application/collections/shown_images.h"
-#include "application/runs/copy_confirmation.h"
+#include "application/media/copy_confirmation.h"
 #include "base/base64.h"
 #include "base/memory.h"
 #include "base/text.h"

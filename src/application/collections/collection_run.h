@@ -5,7 +5,7 @@
 
 #include "application/collections/collection_images.h"
 #include "application/collections/collections.h"
-#include "application/runs/user_vocabulary.h"
+#include "application/describing/user_vocabulary.h"
 #include "base/large_array.h"
 
 struct ica_collection_run {

@@ -8,7 +8,7 @@
 
 #include "application/collections/grouping_settings.h"
 #include "application/collections/lookups.h"
-#include "application/runs/learnt_classes.h"
+#include "application/sorting/learnt_classes.h"
 #include "base/text.h"
 
 struct grouping_builder {

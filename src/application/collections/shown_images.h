@@ -5,7 +5,7 @@
 
 #include "application/collections/collection_result.h"
 #include "application/collections/collection_run.h"
-#include "application/runs/learnt_classes.h"
+#include "application/sorting/learnt_classes.h"
 
 /* The included images, each with a zero-based group label. */
 struct ica_shown_images {

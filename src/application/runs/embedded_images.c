@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "application/runs/embedded_images.h"
 
+#include "application/describing/user_vocabulary.h"
 #include "application/runs/run_state.h"
-#include "application/runs/user_vocabulary.h"
 #include "base/log.h"
 
 /* The user's concepts for the model at hand. What is wrong with them does not stop a run. */

@@ -5,7 +5,7 @@
 #include <assert.h>
 #include <string.h>
 
-#include "application/runs/categories.h"
+#include "application/sorting/categories.h"
 #include "base/memory.h"
 #include "ports/describer.h"
 

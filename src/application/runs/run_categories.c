@@ -5,8 +5,8 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "application/runs/categories.h"
 #include "application/runs/run_steps.h"
+#include "application/sorting/categories.h"
 #include "base/memory.h"
 #include "base/text.h"
 #include "domain/clustering/auto/visual_groups.h"

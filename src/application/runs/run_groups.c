@@ -3,10 +3,10 @@
  */
 #include <stdlib.h>
 
-#include "application/runs/copy_confirmation.h"
-#include "application/runs/learnt_classes.h"
+#include "application/media/copy_confirmation.h"
 #include "application/runs/run_state.h"
 #include "application/runs/run_steps.h"
+#include "application/sorting/learnt_classes.h"
 #include "base/memory.h"
 #include "domain/album_folders.h"
 #include "domain/best_copy.h"

@@ -6,7 +6,7 @@
 
 #include "application/collections/analysis/analysis.h"
 #include "application/collections/analysis/collection_people.h"
-#include "application/runs/person_groups.h"
+#include "application/people/person_groups.h"
 #include "base/memory.h"
 #include "base/text.h"
 #include "cli/collections/collection_verbs.h"

@@ -10,7 +10,7 @@
 #include "application/collections/derived/copy_check.h"
 #include "application/collections/derived/duplicate_sets.h"
 #include "application/media/collection_videos.h"
-#include "application/runs/gallery_pictures.h"
+#include "application/media/gallery_pictures.h"
 #include "cli/cluster_output.h"
 #include "cli/console.h"
 #include "cli/copies/copy_target.h"

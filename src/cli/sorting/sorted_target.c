@@ -9,8 +9,8 @@
 #include <strings.h>
 
 #include "application/collections/naming/group_names.h"
-#include "application/runs/categories.h"
-#include "application/runs/folder_choice.h"
+#include "application/sorting/categories.h"
+#include "application/sorting/folder_choice.h"
 #include "base/text.h"
 #include "cli/cluster_run.h"
 #include "cli/console.h"

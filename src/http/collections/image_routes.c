@@ -7,7 +7,7 @@
 #include "application/collections/analysis/collection_people.h"
 #include "application/collections/collection_images.h"
 #include "application/media/collection_videos.h"
-#include "application/runs/gallery_pictures.h"
+#include "application/media/gallery_pictures.h"
 #include "application/runs/grouping_options.h"
 #include "base/fnv.h"
 #include "base/memory.h"

@@ -8,7 +8,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "application/runs/categories.h"
+#include "application/sorting/categories.h"
 #include "base/memory.h"
 #include "http/replies/json_reply.h"
 #include "http/uploads/option_fields.h"

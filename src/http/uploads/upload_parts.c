@@ -4,7 +4,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 
-#include "application/runs/user_vocabulary.h"
+#include "application/describing/user_vocabulary.h"
 #include "base/log.h"
 #include "base/text.h"
 #include "domain/collection/settings_text.h"

@@ -4,7 +4,7 @@
 #ifndef ICA_HTTP_UPLOADS_UPLOAD_STATE_H
 #define ICA_HTTP_UPLOADS_UPLOAD_STATE_H
 
-#include "application/runs/learnt_classes.h"
+#include "application/sorting/learnt_classes.h"
 #include "base/buffer.h"
 #include "http/replies/problem.h"
 #include "http/server/service.h"

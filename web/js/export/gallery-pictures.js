@@ -1,5 +1,5 @@
 // The pictures and clips of a gallery. Each is re-encoded, so none has metadata.
-// src/application/runs/gallery_pictures.c sizes pictures by the same rule.
+// src/application/media/gallery_pictures.c sizes pictures by the same rule.
 
 import { RemoteFile } from "../collection/kept-images.js";
 

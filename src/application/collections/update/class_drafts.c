@@ -8,7 +8,7 @@
 #include <strings.h>
 
 #include "application/collections/derived/folder_labels.h"
-#include "application/runs/learnt_classes.h"
+#include "application/sorting/learnt_classes.h"
 #include "domain/collection/classes.h"
 #include "domain/themes/contents.h"
 

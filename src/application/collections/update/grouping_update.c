@@ -13,7 +13,7 @@
 #include "application/collections/grouping_settings.h"
 #include "application/collections/lookups.h"
 #include "application/collections/update/grouping_steps.h"
-#include "application/runs/categories.h"
+#include "application/sorting/categories.h"
 #include "base/log.h"
 #include "base/memory.h"
 #include "domain/events/capture.h"

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Reads and embeds the names that a user prefers for groups. */
-#include "application/runs/user_vocabulary.h"
+#include "application/describing/user_vocabulary.h"
 
 #include <stdio.h>
 #include <stdlib.h>

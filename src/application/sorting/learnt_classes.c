@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-#include "application/runs/learnt_classes.h"
+#include "application/sorting/learnt_classes.h"
 
 #include <stdio.h>
 #include <stdlib.h>

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Makes the large pictures of a gallery from the files. They are re-encoded, so they have no
  * metadata. The page sizes them by the same rule in web/js/export/gallery-pictures.js. */
-#ifndef ICA_APPLICATION_RUNS_GALLERY_PICTURES_H
-#define ICA_APPLICATION_RUNS_GALLERY_PICTURES_H
+#ifndef ICA_APPLICATION_MEDIA_GALLERY_PICTURES_H
+#define ICA_APPLICATION_MEDIA_GALLERY_PICTURES_H
 
 #include "application/runs/run.h"
 

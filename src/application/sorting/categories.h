@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Turning the options `by` and `into` into categories. */
-#ifndef ICA_APPLICATION_RUNS_CATEGORIES_H
-#define ICA_APPLICATION_RUNS_CATEGORIES_H
+#ifndef ICA_APPLICATION_SORTING_CATEGORIES_H
+#define ICA_APPLICATION_SORTING_CATEGORIES_H
 
 #include "application/runs/run.h"
 #include "domain/themes/categories.h"

@@ -1,12 +1,12 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Regroups a result by who is in its images. */
-#include "application/runs/person_groups.h"
+#include "application/people/person_groups.h"
 
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
-#include "application/runs/categories.h"
+#include "application/sorting/categories.h"
 #include "base/memory.h"
 #include "base/text.h"
 #include "domain/clustering/index_sort.h"

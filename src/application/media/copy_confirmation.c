@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Confirms near-duplicates among HEIC and AVIF files by decoding their main images. They were
  * matched by their embedded thumbnails, which are softer and may be stale. */
-#include "application/runs/copy_confirmation.h"
+#include "application/media/copy_confirmation.h"
 
 #include <stdlib.h>
 #include <string.h>

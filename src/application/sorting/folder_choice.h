@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Use case: add new images to folders that are already sorted, and find those that need new ones.
  */
-#ifndef ICA_APPLICATION_RUNS_FOLDER_CHOICE_H
-#define ICA_APPLICATION_RUNS_FOLDER_CHOICE_H
+#ifndef ICA_APPLICATION_SORTING_FOLDER_CHOICE_H
+#define ICA_APPLICATION_SORTING_FOLDER_CHOICE_H
 
 #include "application/runs/run.h"
 

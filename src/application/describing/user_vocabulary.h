@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* The option `vocabulary`: the names that a user prefers for groups. */
-#ifndef ICA_APPLICATION_RUNS_USER_VOCABULARY_H
-#define ICA_APPLICATION_RUNS_USER_VOCABULARY_H
+#ifndef ICA_APPLICATION_DESCRIBING_USER_VOCABULARY_H
+#define ICA_APPLICATION_DESCRIBING_USER_VOCABULARY_H
 
 #include "application/runs/run_scores.h"
 #include "domain/description/words/phrases.h"

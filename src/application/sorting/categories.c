@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Turns the options `by` (an aspect such as subject or colour) and `into` (the user's own group
  * names) into categories for zero-shot classification. */
-#include "application/runs/categories.h"
+#include "application/sorting/categories.h"
 
 #include <stdio.h>
 #include <string.h>

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* HEIC and AVIF files are compared by their embedded thumbnails, which are softer than the main
  * image and may be stale. Where that could decide which copy goes, the main image is decoded. */
-#ifndef ICA_APPLICATION_RUNS_COPY_CONFIRMATION_H
-#define ICA_APPLICATION_RUNS_COPY_CONFIRMATION_H
+#ifndef ICA_APPLICATION_MEDIA_COPY_CONFIRMATION_H
+#define ICA_APPLICATION_MEDIA_COPY_CONFIRMATION_H
 
 #include "application/runs/run.h"
 

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-#include "application/runs/gallery_pictures.h"
+#include "application/media/gallery_pictures.h"
 
 #include <math.h>
 

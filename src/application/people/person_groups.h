@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Regroups a result by who is in its images. Such clusters overlap: an image is a member of the
  * cluster of each person in it, and its membership names the first of them. */
-#ifndef ICA_APPLICATION_RUNS_PERSON_GROUPS_H
-#define ICA_APPLICATION_RUNS_PERSON_GROUPS_H
+#ifndef ICA_APPLICATION_PEOPLE_PERSON_GROUPS_H
+#define ICA_APPLICATION_PEOPLE_PERSON_GROUPS_H
 
 #include "application/runs/run.h"
 #include "domain/people/people.h"

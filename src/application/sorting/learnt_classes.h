@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Use case: learn named classes from the images of one run, and sort another run's into them. */
-#ifndef ICA_APPLICATION_RUNS_LEARNT_CLASSES_H
-#define ICA_APPLICATION_RUNS_LEARNT_CLASSES_H
+#ifndef ICA_APPLICATION_SORTING_LEARNT_CLASSES_H
+#define ICA_APPLICATION_SORTING_LEARNT_CLASSES_H
 
 #include "application/runs/embedded_images.h"
 #include "base/writer.h"

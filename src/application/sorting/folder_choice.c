@@ -6,7 +6,7 @@
  *
  * Among few images, or among leftovers, clustering also groups strangers. So an image joins a
  * folder only if it is like the examples, and a new folder is only for images of one kind. */
-#include "application/runs/folder_choice.h"
+#include "application/sorting/folder_choice.h"
 
 #include <string.h>
 
