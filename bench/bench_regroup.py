@@ -26,13 +26,14 @@ import bench_whole_sets
 import measure
 from bench_collections import SIGLIP_DIM, Client
 from bench_http import BOUNDARY, Server, form_data
+from replay import DEFAULT_MODEL_DIM
 from scoreboard import Matrix
 
 
 def write_embeddings(folder: str, rows: Matrix, is_first: bool) -> None:
     with contextlib.closing(sqlite3.connect(f"{folder}/collections.db")) as database, database:
         database.executemany("UPDATE vectors SET vector = ? WHERE image = ?",
-                             ((row[:-SIGLIP_DIM].tobytes(), image) for image, row in enumerate(rows, 1)))
+                             ((row[:DEFAULT_MODEL_DIM].tobytes(), image) for image, row in enumerate(rows, 1)))
         queued = database.execute("SELECT image, model FROM embedding_queue").fetchall()
         assert len(queued) == len(rows)
         database.executemany("INSERT INTO vectors (image, model, n_numbers, vector) VALUES (?, ?, ?, ?)",

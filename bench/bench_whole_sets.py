@@ -81,11 +81,11 @@ def compare(programs: pathlib.Path, file: pathlib.Path, classes: Matrix) -> None
 
 
 def embed(programs: pathlib.Path, folders: list[pathlib.Path]) -> dict[pathlib.Path, Matrix]:
-    """For each folder, the file of its embeddings and their classes."""
+    """For each folder, the file of its records and their classes."""
     sets = {}
     for folder in folders:
         photos = list(map(pathlib.Path, measure.find_images([folder])))
-        file = scoreboard.embed_once(programs, folder, photos, f"whole-{folder.name}")
+        file = scoreboard.record_once(programs, folder, photos, f"whole-{folder.name}")
         sets[file] = np.array([f"{folder.name}/{photo.parent.name}" for photo in photos])
     return sets
 

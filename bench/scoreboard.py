@@ -1,10 +1,10 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: Apache-2.0
-"""Score the groups and names of labelled sets from cached embeddings, beside plain baselines.
+"""Score the groups and names of labelled sets from cached records, beside plain baselines.
 
 usage: scoreboard.py BIN [SET ...] [--effort LEVEL ...] [--no-peers] [--sheets FOLDER]
 
-BIN has image-cluster-ai, which embeds each set once, and group_embeddings of the debug build.
+BIN has image-cluster-ai and record_images, which read each set once, and group_embeddings.
 A cell is the score, the number of groups, the share of images whose group's name points to
 their class, in brackets the same for the word nearest to each group's mean embedding, the
 share under a number or another empty name, and the share in groups that differ only by a number.
@@ -12,7 +12,7 @@ The score is the adjusted Rand index; for a single kind, or kinds among unrelate
 photos, it is the mean F1 of each kind's best group. "Tree" is the first effort with --themes off.
 The peers get both models' embeddings, joined as in the program. No method is given the number of classes.
 Each suite ends with its means, and with the first effort's largest loss to each baseline on one set.
-Held-out, unseen and mixed-unseen run only if named: never tune on them.
+Held-out, unseen, field and mixed-unseen run only if named: never tune on them.
 In draws of mixed photos, one is placed if at least three photos of its group, and more than half, are
 of its broad kind. It is misplaced if at most half are. A SET with a "/" is the folder of a library.
 "Into" sorts sets into the names of their classes, and "colours" groups them by colour.
@@ -42,7 +42,9 @@ import numpy as np
 import numpy.typing as npt
 import openvino
 import photo_sets
+import replay
 from PIL import Image, ImageDraw, ImageOps
+from replay import DEFAULT_MODEL_DIM, SIGLIP, SIGLIP_DIM
 from sklearn.metrics import adjusted_rand_score, silhouette_score
 from sklearn.neighbors import kneighbors_graph
 from sklearn.preprocessing import normalize
@@ -63,6 +65,8 @@ SUITES = {
     "planted": ["planted-1", "planted-2", "planted-3"],
     "held-out": ["materials", "rooms", "waste", "scenes3k"],
     "unseen": ["pokemon80", "tinyimagenet"],
+    "field": ["aerial-scenes", "app-icons", "desktop-screenshots", "plankton", "electronic-parts", "chess-pieces",
+              "rocks", "solar-cells"],
 }
 DEFAULT_SETS = ["six", "ten", "development", "one-subject", "people", "planted", "grid", "flickr8k", "uploads",
                 "mixed", "into", "colours"]
@@ -76,8 +80,8 @@ GRID_KINDS, GRID_SIZES, WORST_CELLS = (1, 3, 10, 30, 100), (3, 10, 30, 100), 8
 PLANTED_KINDS = {"pokemon": 4, "medical": 2, "steel": 2, "charts": 2, "jewellery": 1,
                  "sprites": 2, "flowers17": 2}
 PLANTED_SIZE, LIBRARY_SIZE = 15, 592
-MODELS, SIGLIP_DIM, SIGLIP_TOKENS = ("efficientnet-lite2", "siglip-base-patch16-224"), 768, 64
-CACHE = photo_sets.PHOTOS / "embeddings"
+SIGLIP_TOKENS = 64
+CACHE = photo_sets.PHOTOS / "records"
 METRIC = photo_sets.ROOT / "data/concepts/siglip-base-patch16-224.metric.tsv"
 DEFAULT_MODEL_WEIGHT = 0.63  # as in joined_features.c
 NEIGHBOURS, EVOC_COMPONENTS = 10, 4
@@ -92,7 +96,7 @@ COLUMNS, CELL, TITLE = 8, 64, 16
 class Item(NamedTuple):
     file: pathlib.Path
     kind: str  # "" for an unrelated photo
-    embeddings: Matrix  # of both models
+    record: Matrix  # see replay.py
 
 
 class Group(NamedTuple):
@@ -101,27 +105,19 @@ class Group(NamedTuple):
     has_empty_name: bool = False
 
 
-def embed_once(programs: pathlib.Path, folder: pathlib.Path, photos: list[pathlib.Path], name: str) -> pathlib.Path:
-    """The cached file that has both models' embeddings of these photos of the folder."""
+def record_once(programs: pathlib.Path, folder: pathlib.Path, photos: list[pathlib.Path], name: str) -> pathlib.Path:
+    """The cached file that has the records of these photos of the folder."""
     file = CACHE / f"{name}.npy"
     if not file.exists():
-        rows: dict[str, list[Matrix]] = collections.defaultdict(list)
-        for model in MODELS:
-            with tempfile.TemporaryFile() as output:
-                subprocess.check_call([programs / "image-cluster-ai", "embed", "--recursive", "--model", model, folder],
-                                      stdout=output)
-                output.seek(0)
-                for line in map(json.loads, output):
-                    rows[line["path"]].append(np.array(line["embedding"], np.float32))
         CACHE.mkdir(parents=True, exist_ok=True)
-        np.save(file, [np.concatenate(rows[str(photo)]) for photo in photos])
+        replay.record(programs, folder, photos, file)
     return file
 
 
 @functools.cache
 def load(programs: pathlib.Path, name: str) -> list[Item]:
     photos = photo_sets.load(name)
-    file = embed_once(programs, photo_sets.folder(name), [photo.file for photo in photos], name)
+    file = record_once(programs, photo_sets.folder(name), [photo.file for photo in photos], name)
     return [Item(photo.file, "".join(photo.labels[:1]), row)
             for photo, row in zip(photos, np.load(file), strict=True)]
 
@@ -158,16 +154,11 @@ def grid(programs: pathlib.Path) -> Iterator[tuple[str, list[Item]]]:
 
 def run(programs: pathlib.Path, sets: list[list[Item]], effort: str, *options: str) -> list[list[Group]]:
     with tempfile.TemporaryDirectory() as folder:
-        files = [f"{folder}/{number}.npy" for number in range(len(sets))]
+        files = [pathlib.Path(folder, f"{number}.npy") for number in range(len(sets))]
         for file, items in zip(files, sets, strict=True):
-            np.save(file, np.array([item.embeddings for item in items]))
-        output = subprocess.check_output(
-            [programs / "group_embeddings", "cluster", "--effort", effort, *options, *files], text=True)
-    results: list[list[Group]] = [[] for _ in sets]
-    for number, _, name, *rows in (line.split("\t") for line in output.splitlines()):
-        results[int(number)].append(Group(re.sub(r" \(\d+\)$", "", name), list(map(int, rows)),
-                                          bool(EMPTY_NAME.search(name))))
-    return results
+            np.save(file, np.array([item.record for item in items]))
+        return [[Group(re.sub(r" \(\d+\)$", "", name), rows, bool(EMPTY_NAME.search(name))) for _, name, rows in groups]
+                for groups in replay.cluster(programs, files, "--effort", effort, *options)]
 
 
 def leiden(rows: Matrix) -> Matrix:
@@ -204,22 +195,22 @@ PEERS = {"Leiden": leiden, "Ward": ward, "EVoC": evoc}
 
 
 def siglip_rows(items: list[Item]) -> Matrix:
-    rows = np.array([item.embeddings[-SIGLIP_DIM:] for item in items])
+    rows = np.array([item.record[-SIGLIP_DIM:] for item in items])
     return np.asarray(rows / np.linalg.norm(rows, axis=1, keepdims=True))
 
 
-def peer_rows(both: Matrix) -> Matrix:
+def peer_rows(records: Matrix) -> Matrix:
     """What the peers cluster. They do better with both models' embeddings than with SigLIP's alone."""
     table = [line.split("\t") for line in METRIC.read_text(encoding="utf-8").splitlines() if not line.startswith(("#", "model\t"))]
     weights = np.array([np.frombuffer(base64.b64decode(row[3]), np.int8) * np.float32(row[2]) for row in table])
-    siglip = normalize(both[:, -SIGLIP_DIM:]) @ weights.T + np.array([row[1] for row in table], np.float32)
-    rows = np.hstack([normalize(siglip), DEFAULT_MODEL_WEIGHT * normalize(both[:, :-SIGLIP_DIM])])
+    siglip = normalize(records[:, -SIGLIP_DIM:]) @ weights.T + np.array([row[1] for row in table], np.float32)
+    rows = np.hstack([normalize(siglip), DEFAULT_MODEL_WEIGHT * normalize(records[:, :DEFAULT_MODEL_DIM])])
     rows -= rows.mean(axis=0)
     return np.asarray(normalize(rows, copy=False))
 
 
 def run_peer(peer: str, items: list[Item]) -> list[Group]:
-    labels = PEERS[peer](peer_rows(np.array([item.embeddings for item in items])))
+    labels = PEERS[peer](peer_rows(np.array([item.record for item in items])))
     return [Group("", np.flatnonzero(labels == label).tolist()) for label in set(labels)]
 
 
@@ -263,7 +254,7 @@ def nearest_words(items: list[Item], groups: list[Group]) -> list[Group]:
 
 @functools.cache
 def siglip_text_encoder() -> tuple[Tokenizer, openvino.CompiledModel]:
-    folder = pathlib.Path(os.environ["ICA_MODELS_DIR"], MODELS[1])
+    folder = pathlib.Path(os.environ["ICA_MODELS_DIR"], SIGLIP)
     return (Tokenizer.from_file(str(folder / "tokenizer.json")),
             openvino.compile_model(folder / "text.int8.onnx", "CPU", {"INFERENCE_PRECISION_HINT": "f32"}))
 
@@ -428,9 +419,9 @@ def print_mixed(args: argparse.Namespace, pool: str) -> None:
 
 
 def print_folder(args: argparse.Namespace, folder: pathlib.Path) -> None:
-    """Its embeddings are cached under the folder's name."""
+    """Its records are cached under the folder's name."""
     files = sorted(file for file in folder.rglob("*") if file.suffix.lower() in {".jpg", ".jpeg", ".png", ".webp"})
-    rows = np.load(embed_once(args.bin, folder, files, folder.name))
+    rows = np.load(record_once(args.bin, folder, files, folder.name))
     items = [Item(file, "", row) for file, row in zip(files, rows, strict=True)]
     cells = []
     for effort in args.effort:

@@ -120,6 +120,10 @@ if(ICA_SANITIZE) # as in the program: cmake/InnerLoops.cmake
   target_link_libraries(group_embeddings PRIVATE ica_inner_loops)
 endif()
 
+# Nor one that records all that it needs to give the groups of `cluster`.
+add_executable(record_images tools/record_images.c)
+target_link_libraries(record_images PRIVATE ica_options ica_program)
+
 # Nor one that prints the evidence for names, which tools/training/fit_names.py learns from.
 add_executable(weigh_names tools/weigh_names.c)
 target_link_libraries(weigh_names PRIVATE ica_options ica_test_support ica_program)

@@ -3,9 +3,12 @@
  *
  *     group_embeddings cluster [OPTION...] FILE.npy...
  *
- * A file has a row per image: the default model's embedding, then SigLIP's. The run gets the latter
- * only for the images that it asks SigLIP about. Prints a line per group, with tabs between the
- * file's index, the theme, the name and the rows. Colours come from SigLIP alone. */
+ * A file has a row per image: the numbers that record_images prints, then SigLIP's embedding. The
+ * run gets the latter only for the images that it asks SigLIP about. Prints a line per group, with
+ * tabs between the file's index, the theme, the name and the rows.
+ *
+ * A row may also have the two embeddings alone. Its classes are then estimated and its colours come
+ * from SigLIP alone, so the groups may differ from those of `cluster`. */
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -29,12 +32,13 @@ static struct ica_embedder siglip;
 /* The current file is read row by row, so that the memory is that of the job alone. */
 static FILE *matrix;
 static long first_value;
+static size_t n_columns;
 
 /* Read `n` numbers of a row, from that column on. */
 static enum ica_status read_row(size_t row, size_t column, size_t n, float out[],
                                 struct ica_error *err)
 {
-    size_t at = (row * (classifier.dim + siglip.model.dim) + column) * sizeof *out;
+    size_t at = (row * n_columns + column) * sizeof *out;
     return pread(fileno(matrix), out, n * sizeof *out, first_value + (off_t)at) ==
                    (ssize_t)(n * sizeof *out)
                ? ICA_OK
@@ -60,8 +64,9 @@ static enum ica_status look_up(struct ica_embedder *self, size_t n,
     enum ica_status status = ICA_OK;
     for (size_t i = 0; i < n && !status; i++) {
         const uint8_t *rgb = images[i].samples;
-        status = read_row((size_t)rgb[0] << 16 | (size_t)rgb[1] << 8 | rgb[2], classifier.dim,
-                          self->model.dim, vectors + i * self->model.dim, err);
+        status = read_row((size_t)rgb[0] << 16 | (size_t)rgb[1] << 8 | rgb[2],
+                          n_columns - self->model.dim, self->model.dim,
+                          vectors + i * self->model.dim, err);
     }
     return status;
 }
@@ -89,6 +94,40 @@ static enum ica_status replace_siglip(struct ica_error *err)
     return status ? status : ica_memory_decoder_open(&engine.decoder, err);
 }
 
+static size_t embedding_columns(void)
+{
+    return classifier.dim + siglip.model.dim;
+}
+
+static size_t recorded_columns(void)
+{
+    return embedding_columns() + engine.embedder->model.n_classes + ICA_COLOUR_COUNT + 1;
+}
+
+static enum ica_status read_record(size_t row, struct ica_image_features *image,
+                                   struct ica_error *err)
+{
+    size_t n_classes = engine.embedder->model.n_classes;
+    float blankness = 0;
+    enum ica_status status =
+        read_row(row, classifier.dim, n_classes, image->numbers + classifier.dim, err);
+    status = status ? status
+                    : read_row(row, image->n_numbers, ICA_COLOUR_COUNT, image->colours.share, err);
+    status =
+        status ? status : read_row(row, image->n_numbers + ICA_COLOUR_COUNT, 1, &blankness, err);
+    image->quality.scores[ICA_FAULT_BLANK] = (uint8_t)blankness;
+    return status;
+}
+
+static void estimate_classes(const float logits[], struct ica_image_features *image)
+{
+    float *classes = image->numbers + classifier.dim;
+    memcpy(classes, logits, classifier.n * sizeof *classes);
+    ica_everyday_classes_add(&program.everyday, image->numbers, classes, classifier.n);
+    ica_probabilities_from_logits(classes, engine.embedder->model.n_classes);
+}
+
+/* `logits` is NULL for a recorded image. */
 static enum ica_status add_image(struct ica_run *run, size_t file, size_t row,
                                  const float embedding[], const float logits[],
                                  struct ica_error *err)
@@ -100,11 +139,13 @@ static enum ica_status add_image(struct ica_run *run, size_t file, size_t row,
     if (!image.numbers) {
         return ica_error_nomem(err, "an image");
     }
-    float *classes = image.numbers + model->dim;
     memcpy(image.numbers, embedding, model->dim * sizeof *image.numbers);
-    memcpy(classes, logits, classifier.n * sizeof *classes);
-    ica_everyday_classes_add(&program.everyday, image.numbers, classes, classifier.n);
-    ica_probabilities_from_logits(classes, model->n_classes);
+    if (logits) {
+        estimate_classes(logits, &image);
+    } else if (read_record(row, &image, err)) {
+        free(image.numbers);
+        return ICA_EFORMAT;
+    }
     (void)snprintf(image.sha256, sizeof image.sha256, "%zu-%zu", file, row);
     return ica_run_add_known(run, image.sha256, strlen(image.sha256), &image, err);
 }
@@ -115,16 +156,17 @@ static enum ica_status add_block(struct ica_run *run, size_t file, size_t first,
     struct ica_scratch scratch = {0};
     float **rows = ica_scratch_matrix(&scratch, n, classifier.dim);
     float **logits = ica_scratch_matrix(&scratch, n, classifier.n);
+    bool is_recorded = n_columns == recorded_columns();
     enum ica_status status = ICA_OK;
     for (size_t i = 0; i < n && !scratch.failed && !status; i++) {
         status = read_row(first + i, 0, classifier.dim, rows[i], err);
     }
-    if (!scratch.failed) {
+    if (!scratch.failed && !is_recorded) {
         ica_weight_rows_apply_block(&classifier, (const float *const *)rows, n, logits, &scratch);
     }
     status = scratch.failed ? ica_error_nomem(err, "the classes") : status;
     for (size_t i = 0; i < n && !scratch.failed && !status; i++) {
-        status = add_image(run, file, first + i, rows[i], logits[i], err);
+        status = add_image(run, file, first + i, rows[i], is_recorded ? NULL : logits[i], err);
     }
     ica_scratch_clear(&scratch);
     return status;
@@ -168,8 +210,9 @@ static enum ica_status group_file(size_t file, struct ica_error *err)
     struct npy shape = {0};
     matrix = npy_open_floats(&shape, settings.paths[file]);
     first_value = matrix ? ftell(matrix) : 0;
+    n_columns = shape.n_columns;
     enum ica_status status =
-        matrix && shape.n_columns == classifier.dim + siglip.model.dim
+        matrix && (n_columns == embedding_columns() || n_columns == recorded_columns())
             ? group_rows(file, shape.n_rows, err)
             : ica_error_set(err, ICA_EFORMAT, "%s lacks the embeddings of both models.",
                             settings.paths[file]);
