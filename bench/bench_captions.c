@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Captions of photos, as the describers `smolvlm`, `florence` and `blip` make them.
+/* Captions of photos, as the describer `smolvlm` makes them.
  *
- *     bench_captions MODEL_DIR THREADS BEAMS FILE...
+ *     bench_captions MODEL_DIR THREADS FILE...
  *
- * MODEL_DIR is what tools/export_blip.py wrote, or an installed model's folder. Prints the seconds
+ * MODEL_DIR is an installed model's folder. Prints the seconds
  * for reading the model, the seconds for the captions, decoding of the files included, and the
  * seconds that all threads together worked on these, and the peak of memory in MB; then for each
  * file the tokens of its caption. bench_captions.py compares them. ICA_CACHE_DIR names a folder for
@@ -96,7 +96,6 @@ static void decode(struct ica_decoder *decoder, const char *path, struct ica_cro
 struct job {
     struct ica_decoder *decoder;
     struct ica_captioner *captioner;
-    size_t n_beams;
     char **paths;
     size_t n;
     struct ica_caption *captions;
@@ -113,8 +112,7 @@ static double caption_all(const struct job *job)
         for (size_t i = 0; i < n; i++) {
             decode(job->decoder, job->paths[begin + i], job->captioner->crop, &pictures[i]);
         }
-        check(ica_captioner_caption(job->captioner, n, pictures, job->n_beams, NULL,
-                                    job->captions + begin, &err),
+        check(ica_captioner_caption(job->captioner, n, pictures, NULL, job->captions + begin, &err),
               &err);
         for (size_t i = 0; i < n; i++) {
             ica_pixels_clear(&pictures[i]);
@@ -142,8 +140,8 @@ static size_t number(const char *text, size_t most)
 int main(int argc, char *argv[])
 {
     struct ica_error err = {0};
-    if (argc < 5) {
-        die("usage", "bench_captions MODEL_DIR THREADS BEAMS FILE...");
+    if (argc < 4) {
+        die("usage", "bench_captions MODEL_DIR THREADS FILE...");
     }
     struct ica_inference *engine = NULL;
     check(ica_openvino_inference_open(&engine, &err), &err);
@@ -164,8 +162,7 @@ int main(int argc, char *argv[])
     };
     const struct ica_decode_limits limits = {.max_pixels = (uint64_t)1 << 28,
                                              .max_decode_bytes = (uint64_t)1 << 30};
-    struct job job = {
-        .n_beams = number(argv[3], ICA_MAX_BEAMS), .paths = argv + 4, .n = (size_t)argc - 4};
+    struct job job = {.paths = argv + 3, .n = (size_t)argc - 3};
     struct ica_colour *colour = NULL;
     job.captions = ica_array_new(job.n, sizeof *job.captions);
     if (!job.captions) {

@@ -32,7 +32,6 @@ endif()
 install(FILES include/image_cluster_ai.h DESTINATION ${CMAKE_INSTALL_INCLUDEDIR} COMPONENT development)
 install(DIRECTORY models/ DESTINATION ${ica_share}/models FILES_MATCHING PATTERN "*.json")
 install(DIRECTORY data/concepts data/doctor DESTINATION ${ica_share})
-install(PROGRAMS tools/export_blip.py DESTINATION ${ica_share}/tools) # for --describer blip
 
 # The program generates its own man page and shell completions.
 if(NOT ICA_SANITIZE)

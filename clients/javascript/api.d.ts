@@ -1312,11 +1312,11 @@ export interface components {
              */
             duplicate_threshold?: number;
             /**
-             * @description How to name groups: `concepts` is fast and uses a few words; `cascade` improves those names with SigLIP, as far as the effort allows; `zero-shot` uses the model's own text encoder; `auto` is `zero-shot` if the model has one, else `cascade` if SigLIP is installed, else `concepts`; `smolvlm`, `florence` and `blip`, if installed, caption a few images per group in English; `openai` uses a captioning server; `none` skips naming. `smolvlm`, `florence`, `blip` and `openai` take a second or more for each group. `florence` and `blip` are deprecated.
+             * @description How to name groups: `concepts` is fast and uses a few words; `cascade` improves those names with SigLIP, as far as the effort allows; `zero-shot` uses the model's own text encoder; `auto` is `zero-shot` if the model has one, else `cascade` if SigLIP is installed, else `concepts`; `smolvlm`, if installed, captions a few images per group in English; `openai` uses a captioning server; `none` skips naming. `smolvlm` and `openai` take a second or more for each group.
              * @default auto
              * @enum {string}
              */
-            describer?: "auto" | "cascade" | "concepts" | "zero-shot" | "smolvlm" | "florence" | "blip" | "openai" | "none";
+            describer?: "auto" | "cascade" | "concepts" | "zero-shot" | "smolvlm" | "openai" | "none";
             /**
              * @description Language of the group names.
              * @default en
@@ -1426,7 +1426,7 @@ export interface components {
              * @description The requested describer.
              * @enum {string}
              */
-            describer: "auto" | "cascade" | "concepts" | "zero-shot" | "smolvlm" | "florence" | "blip" | "openai" | "none";
+            describer: "auto" | "cascade" | "concepts" | "zero-shot" | "smolvlm" | "openai" | "none";
             /**
              * @description The requested language.
              * @enum {string}
@@ -1927,7 +1927,7 @@ export interface components {
             /** @description Values of `noise`. */
             noise: ("singletons" | "group" | "assign")[];
             /** @description Values of `describer`. */
-            describers: ("auto" | "cascade" | "concepts" | "zero-shot" | "smolvlm" | "florence" | "blip" | "openai" | "none")[];
+            describers: ("auto" | "cascade" | "concepts" | "zero-shot" | "smolvlm" | "openai" | "none")[];
             /** @description Values of `language`. */
             languages: ("en" | "pt" | "es")[];
             /** @description The defaults for requests. */
@@ -1941,7 +1941,7 @@ export interface components {
                  * @description One of `describers`.
                  * @enum {string}
                  */
-                describer: "auto" | "cascade" | "concepts" | "zero-shot" | "smolvlm" | "florence" | "blip" | "openai" | "none";
+                describer: "auto" | "cascade" | "concepts" | "zero-shot" | "smolvlm" | "openai" | "none";
                 /**
                  * @description One of `languages`.
                  * @enum {string}

@@ -307,9 +307,6 @@ const struct ica_option ica_options[] = {
      .commands = CLUSTER | COLLECTIONS | SERVE | WORKER, .group = "Model and descriptions", .argument = "FILE",
      .help = "zero-shot: name each group with the best-matching line of FILE, such as \"running "
              "shoes\""},
-    {.name = "detailed-captions", .type = ICA_OPTION_FLAG, INTO(detailed_captions),
-     .commands = CLUSTER | COLLECTIONS | SERVE | WORKER, .group = "Model and descriptions",
-     .help = "florence: write detailed captions instead of short ones"},
     {.name = "own-concepts", .type = ICA_OPTION_TEXT, INTO(own_concepts),
      .commands = CLUSTER | COLLECTIONS | SERVE | WORKER | CONCEPTS, .group = "Model and descriptions", .argument = "FILE",
      .help = "file of custom concepts; by default, in the user's data folder"},

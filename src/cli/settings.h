@@ -136,9 +136,8 @@ struct ica_settings {
     const char *grouping_name; /* name or number; "": the first */
 
     /* Model and description */
-    const char *model; /* "": the store's default; search and index pick a suitable one */
-    int exact_pixels;  /* bool */
-    bool detailed_captions;
+    const char *model;           /* "": the store's default; search and index pick a suitable one */
+    int exact_pixels;            /* bool */
     const char *like;            /* class folders, a saved classifier or a collection; "": none */
     const char *save_classifier; /* a file; "": none */
     const char *phrases;         /* a file; "": the built-in vocabulary */

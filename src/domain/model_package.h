@@ -26,14 +26,6 @@ struct ica_model_file {
     bool has_one_source;              /* no second source confirms the hash */
 };
 
-/* The graphs of a captioner that takes a text prompt with the picture; each is one of the package's
- * files, or "" for none. */
-struct ica_question_graphs {
-    char embedding[ICA_MAX_MODEL_FILE_NAME]; /* token ids to embeddings */
-    char encoder[ICA_MAX_MODEL_FILE_NAME];   /* encodes picture and prompt together */
-    char memory[ICA_MAX_MODEL_FILE_NAME];    /* the decoder's cross-attention keys and values */
-};
-
 /* Rises when the graphs that the program builds from a checkpoint become faster. */
 #define ICA_GRAPH_VERSION 1
 
@@ -54,7 +46,6 @@ struct ica_model_package {
     char text_graph[ICA_MAX_MODEL_FILE_NAME]; /* one of `files` */
     char tokenizer[ICA_MAX_MODEL_FILE_NAME];  /* one of `files`; for a captioner, its vocabulary */
     char int8_text_graph[ICA_MAX_MODEL_FILE_NAME]; /* `text_graph` quantized; "" for none */
-    struct ica_question_graphs question;           /* only for captioners that take a prompt */
     bool is_unverified;     /* the manifest's author never checked the URLs or hashes */
     bool is_untested;       /* has never run with its published weights, so it is not recommended */
     bool is_complete;       /* tensors, dimension and hashes are known; else a pull finds them */

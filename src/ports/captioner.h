@@ -17,6 +17,8 @@
 #include "ports/inference.h"
 #include "ports/tokenizer.h"
 
+#define ICA_CAPTIONER_ARCHITECTURE "smolvlm" /* in manifests */
+
 /* The model and its inference settings. Pointers are borrowed for the captioner's lifetime. */
 struct ica_captioner_config {
     struct ica_inference *engine;
@@ -29,7 +31,6 @@ struct ica_captioner_config {
     size_t n_threads;      /* > 0 */
     size_t max_pictures;   /* batch size limit, > 0 */
     enum ica_precision precision;
-    bool is_detailed; /* detailed captions, if the model supports them */
 };
 
 /* The int8 version of the package's `graph`; NULL if there is none or it is not to be used. */
@@ -52,16 +53,14 @@ typedef enum ica_status ica_open_captioner(struct ica_captioner **out,
                                            struct ica_error *err);
 
 struct ica_captioner_ops {
-    const char *name; /* lower case: "blip" */
-
     /* Fill `out` with one caption for each of the `n` pictures, RGB of the model's size and at most
-     * max_pictures of them (the wrapper below has checked that, ICA_EINVALID). `n_beams` is 1
-     * (greedy) to ICA_MAX_BEAMS. `monitor` receives the stage "describing" after each picture, with
+     * max_pictures of them (the wrapper below has checked that, ICA_EINVALID).
+     * `monitor` receives the stage "describing" after each picture, with
      * `n` as the total, and while the call waits or generates tokens. All or nothing. Fails with
      * ICA_ECANCELLED, ICA_EMODEL (the model cannot be used or is damaged), ICA_ENOTFOUND (its files
      * are gone), ICA_EINVALID (invalid vocabulary), ICA_ENOMEM. */
     enum ica_status (*caption)(struct ica_captioner *self, size_t n,
-                               const struct ica_pixels pictures[], size_t n_beams,
+                               const struct ica_pixels pictures[],
                                const struct ica_monitor *monitor, struct ica_caption out[],
                                struct ica_error *err);
 
@@ -78,14 +77,12 @@ struct ica_captioner {
 
 static inline enum ica_status ica_captioner_caption(struct ica_captioner *self, size_t n,
                                                     const struct ica_pixels pictures[],
-                                                    size_t n_beams,
                                                     const struct ica_monitor *monitor,
                                                     struct ica_caption out[], struct ica_error *err)
 {
-    if (n == 0 || n > self->max_pictures || n_beams == 0 || n_beams > ICA_MAX_BEAMS) {
-        return ica_error_set(err, ICA_EINVALID,
-                             "The captioning model takes 1 to %zu images and 1 to %d beams.",
-                             self->max_pictures, ICA_MAX_BEAMS);
+    if (n == 0 || n > self->max_pictures) {
+        return ica_error_set(err, ICA_EINVALID, "The captioning model takes 1 to %zu images.",
+                             self->max_pictures);
     }
     for (size_t i = 0; i < n; i++) {
         if (pictures[i].width != self->crop.size || pictures[i].height != self->crop.size ||
@@ -95,7 +92,7 @@ static inline enum ica_status ica_captioner_caption(struct ica_captioner *self, 
                                  self->crop.size, self->crop.size);
         }
     }
-    return self->ops->caption(self, n, pictures, n_beams, monitor, out, err);
+    return self->ops->caption(self, n, pictures, monitor, out, err);
 }
 
 static inline void ica_captioner_destroy(struct ica_captioner *self)

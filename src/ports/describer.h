@@ -25,8 +25,6 @@
 #define ICA_CASCADE_DESCRIBER   "cascade"
 #define ICA_ZERO_SHOT_DESCRIBER "zero-shot"
 #define ICA_SMOLVLM_DESCRIBER   "smolvlm"
-#define ICA_FLORENCE_DESCRIBER  "florence"
-#define ICA_BLIP_DESCRIBER      "blip"
 #define ICA_OPENAI_DESCRIBER    "openai"
 
 /* Borrowed for the call. */

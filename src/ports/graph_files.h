@@ -4,7 +4,6 @@
 #ifndef ICA_PORTS_GRAPH_FILES_H
 #define ICA_PORTS_GRAPH_FILES_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #include "base/error.h"
@@ -18,18 +17,6 @@ struct ica_graph_files {
     char names[ICA_MAX_GRAPH_FILES][ICA_MAX_MODEL_FILE_NAME];
 };
 
-/* The subgraph that computes some of the outputs. */
-struct ica_graph_part {
-    /* "then_branch" or "else_branch": keep only this branch of an If node, with the same output
-     * names. NULL = the whole graph. */
-    const char *branch;
-    size_t n_outputs;
-    const char *const *outputs; /* output names */
-    /* Weight-only quantization: multiply 8-bit weights by unquantized activations. Engines without
-     * the integer operation then keep the weights in 8 bits instead of expanding them to floats. */
-    bool is_widened;
-};
-
 struct ica_graph_reader {
     /* List the external files of the graph at `path`, and check that each exists and is large
      * enough. Fails with ICA_ENOTFOUND (the message names the missing file), ICA_EMODEL (unknown
@@ -38,12 +25,12 @@ struct ica_graph_reader {
     enum ica_status (*list)(struct ica_graph_reader *self, const char *path,
                             struct ica_graph_files *out, struct ica_error *err);
 
-    /* Write the subgraph `part` of the graph at `path` to `out`, with only the inputs that it
-     * needs. External weight files are shared. Fails with ICA_ENOTFOUND, ICA_EMODEL (not ONNX,
+    /* Write the part of the graph at `path` that computes `output` to `out`, with only the inputs
+     * that it needs.
+     * External weight files are shared. Fails with ICA_ENOTFOUND, ICA_EMODEL (not ONNX,
      * damaged, or no such output), ICA_ETOOLARGE (2 GiB), ICA_EIO, ICA_ENOMEM. */
-    enum ica_status (*cut)(struct ica_graph_reader *self, const char *path,
-                           const struct ica_graph_part *part, const char *out,
-                           struct ica_error *err);
+    enum ica_status (*cut)(struct ica_graph_reader *self, const char *path, const char *output,
+                           const char *out, struct ica_error *err);
 };
 
 #endif

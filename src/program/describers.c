@@ -85,17 +85,9 @@ static struct ica_describer **next_describer(struct program *program)
 static enum ica_status open_captions(struct program *program, const struct ica_settings *settings,
                                      size_t n_threads, struct ica_error *err)
 {
-    static const char *const names[] = {ICA_SMOLVLM_DESCRIBER, ICA_FLORENCE_DESCRIBER,
-                                        ICA_BLIP_DESCRIBER};
-    struct ica_caption_describer_options options = ica_caption_describer_options_default();
-    enum ica_status status = ICA_OK;
-    for (size_t i = 0; i < sizeof names / sizeof *names && !status; i++) {
-        struct ica_captioner **captioner = &program->captioners[i];
-        options.shared_phrase = strcmp(names[i], ICA_SMOLVLM_DESCRIBER) == 0;
-        status = ica_program_open_captioner(program, names[i], settings, n_threads, captioner, err);
-        if (!status && *captioner) {
-            status = ica_caption_describer_open(next_describer(program), *captioner, &options, err);
-        }
+    enum ica_status status = ica_program_open_captioner(program, settings, n_threads, err);
+    if (!status && program->captioner) {
+        status = ica_caption_describer_open(next_describer(program), program->captioner, err);
     }
     return status;
 }

@@ -139,9 +139,7 @@ void ica_program_close_engine(struct program *program)
     for (size_t i = 0; program->describers[i]; i++) {
         ica_describer_destroy(program->describers[i]);
     }
-    for (size_t i = 0; i < sizeof program->captioners / sizeof *program->captioners; i++) {
-        ica_captioner_destroy(program->captioners[i]);
-    }
+    ica_captioner_destroy(program->captioner);
     for (size_t i = 0; program->analysers[i]; i++) {
         program->analysers[i]->destroy(program->analysers[i]);
     }

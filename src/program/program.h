@@ -22,7 +22,7 @@
 #include "program/paths.h"
 #include "support/sql/pool.h"
 
-#define ICA_MAX_DESCRIBERS 7
+#define ICA_MAX_DESCRIBERS 5
 
 /* Everything that was opened; NULL or empty until then. */
 struct program {
@@ -42,7 +42,7 @@ struct program {
     struct ica_embedder *embedder; /* one of the models */
     struct ica_concept_store *own_concepts;
     struct ica_description_cache *descriptions;
-    struct ica_captioner *captioners[3]; /* NULL where its model is not installed */
+    struct ica_captioner *captioner; /* NULL unless its model is installed */
     struct ica_phrases class_names;
     struct ica_phrases phrases; /* the user's vocabulary (--phrases) */
     struct ica_vector_cache *word_vectors;
@@ -162,11 +162,11 @@ enum ica_status ica_program_open_describers(struct program *program,
                                             const struct ica_settings *settings, size_t n_threads,
                                             struct ica_error *err);
 
-/* Open a describer's captioning model; `*out` is NULL if it is not installed. A missing or damaged
- * model is an error only if that describer is requested. */
-enum ica_status ica_program_open_captioner(struct program *program, const char *describer,
+/* Open `program->captioner` if its model is installed. A missing or damaged model is an error only
+ * if the describer "smolvlm" is requested. */
+enum ica_status ica_program_open_captioner(struct program *program,
                                            const struct ica_settings *settings, size_t n_threads,
-                                           struct ica_captioner **out, struct ica_error *err);
+                                           struct ica_error *err);
 
 /* Open the user-taught concepts. A missing home folder is an error only if the command is about
  * them. */

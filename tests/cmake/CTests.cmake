@@ -19,7 +19,7 @@ set(has_threads "threads\\.h|thread_executor\\.h|pthread\\.h|test_http_server\\.
 # These compare long computations with reference results. Shorter tests run the same code under the sanitizers.
 set(not_sanitized contract/growth_reference unit/determinism/extra)
 # These start no threads of their own, and TSan cannot see into those of OpenVINO.
-set(not_thread_sanitized contract/damaged_models contract/florence contract/parity contract/tokenizer)
+set(not_thread_sanitized contract/damaged_models contract/parity contract/tokenizer)
 # These need photo sets or a certain processor, like the extra cases of other tests (support/cmocka_all.h).
 set(not_core contract/growth_reference unit/hdbscan_reference unit/byte_packs)
 
@@ -129,15 +129,15 @@ add_executable(weigh_names tools/weigh_names.c)
 target_link_libraries(weigh_names PRIVATE ica_options ica_test_support ica_program)
 
 # A captioner as it is published, but very small and with made-up weights.
-set(ICA_TEST_FLORENCE ${CMAKE_CURRENT_BINARY_DIR}/florence)
-set(florence_tool ${PROJECT_SOURCE_DIR}/tools/fixtures/make_tiny_florence.py)
-add_custom_command(OUTPUT ${ICA_TEST_FLORENCE}/manifest.json
-  COMMAND Python3::Interpreter -B ${florence_tool} ${ICA_TEST_FLORENCE}
-  DEPENDS ${florence_tool} ${PROJECT_SOURCE_DIR}/tools/setup/onnx_file.py)
-add_custom_target(tiny_florence DEPENDS ${ICA_TEST_FLORENCE}/manifest.json)
-if(TARGET contract_florence)
-  add_dependencies(contract_florence tiny_florence)
-  target_compile_definitions(contract_florence PRIVATE ICA_TEST_FLORENCE="${ICA_TEST_FLORENCE}")
+set(smolvlm ${CMAKE_CURRENT_BINARY_DIR}/smolvlm)
+set(smolvlm_tool ${CMAKE_CURRENT_SOURCE_DIR}/integration/tiny_checkpoint.py)
+add_custom_command(OUTPUT ${smolvlm}/config.json
+  COMMAND Python3::Interpreter -B ${smolvlm_tool} smolvlm ${smolvlm}
+  DEPENDS ${smolvlm_tool} ${CMAKE_CURRENT_SOURCE_DIR}/data/tokenizers/smol.json)
+add_custom_target(tiny_smolvlm DEPENDS ${smolvlm}/config.json)
+if(TARGET contract_captioner)
+  add_dependencies(contract_captioner tiny_smolvlm)
+  target_compile_definitions(contract_captioner PRIVATE ICA_TEST_SMOLVLM="${smolvlm}")
 endif()
 
 # SMALL_MODEL of integration/server.py.

@@ -43,19 +43,17 @@ struct reader {
     struct ica_captioner base;
     const char *texts[N];
     char batches[64];
-    size_t n_beams;
     enum ica_status status; /* to return */
 };
 
 static enum ica_status caption(struct ica_captioner *self, size_t n,
-                               const struct ica_pixels pictures[], size_t n_beams,
+                               const struct ica_pixels pictures[],
                                const struct ica_monitor *monitor, struct ica_caption out[],
                                struct ica_error *err)
 {
     struct reader *reader = (struct reader *)self;
     size_t used = strlen(reader->batches);
     (void)snprintf(reader->batches + used, sizeof reader->batches - used, "%zu ", n);
-    reader->n_beams = n_beams;
     if (reader->status) {
         return ica_error_set(err, reader->status, "The model is ill.");
     }
@@ -69,7 +67,7 @@ static enum ica_status caption(struct ica_captioner *self, size_t n,
     return ICA_OK;
 }
 
-static const struct ica_captioner_ops reader_ops = {.name = "reader", .caption = caption};
+static const struct ica_captioner_ops reader_ops = {.caption = caption};
 
 /* Rows 0 to 4, 5 to 8, 9 and 10, 11. */
 struct answer {
@@ -120,9 +118,8 @@ static int set_up(void **state)
         (struct ica_clustering){.n = N, .n_clusters = 4, .clusters = answer.clusters};
     answer.request = (struct ica_describe_request){.clustering = &answer.clustering,
                                                    .pictures = &answer.album.base};
-    const struct ica_caption_describer_options options = ica_caption_describer_options_default();
-    assert_int_equal(
-        ica_caption_describer_open(&answer.describer, &answer.reader.base, &options, NULL), ICA_OK);
+    assert_int_equal(ica_caption_describer_open(&answer.describer, &answer.reader.base, NULL),
+                     ICA_OK);
     *state = &answer;
     return 0;
 }
@@ -153,24 +150,15 @@ static void check_asked(const struct answer *answer, const size_t *rows, size_t 
         check_asked(answer, rows, sizeof rows / sizeof *rows);                                     \
     } while (0)
 
-static void test_representatives_speak(void **state)
+static void test_central_members_speak(void **state)
 {
     struct answer *answer = *state;
-    assert_string_equal(answer->describer->ops->name, "reader");
     assert_true(answer->describer->ops->looks_at_pictures);
     assert_int_equal(describe(answer, NULL, NULL), ICA_OK);
     CHECK_ASKED(answer, 2, 0, 4, 6, 5, 8, 10, 9, 11);
     assert_string_equal(answer->reader.batches, "4 4 1 ");
-    assert_int_equal(answer->reader.n_beams, 1);
-    assert_string_equal(answer->out[0].text, "a red shoe");
-    assert_true(answer->out[0].score > 1 / 3.0 && answer->out[0].score < 1);
-    assert_string_equal(answer->out[1].text, "a cat"); /* the medoid's, as all differ */
-    assert_string_equal(answer->out[2].text, "a hat");
+    assert_string_equal(answer->out[0].text, "shoes");
     assert_float_equal((float)answer->out[2].score, 1.0f, 1e-6f);
-    assert_string_equal(answer->out[3].text, "a bus");
-    for (size_t c = 0; c < 4; c++) {
-        assert_string_equal(answer->out[c].note, "");
-    }
 }
 
 /* Rows 0, 4 and 10 look alike: one of them is looked at, whatever clusters they are in. */
@@ -181,22 +169,15 @@ static void test_near_duplicates_are_looked_at_once(void **state)
     struct ica_duplicate_set set = {.members = alike, .n_members = 3};
     answer->clustering.near_duplicates = (struct ica_near_duplicates){.n_sets = 1, .sets = &set};
     assert_int_equal(describe(answer, NULL, NULL), ICA_OK);
-    CHECK_ASKED(answer, 2, 4, 6, 5, 8, 9, 11);
-    assert_string_equal(answer->out[2].text, "a pair of shoes");
+    CHECK_ASKED(answer, 2, 4, 3, 6, 5, 8, 9, 11);
 }
 
 static void test_shared_phrase_of_central_members(void **state)
 {
     struct answer *answer = *state;
-    struct ica_caption_describer_options options = ica_caption_describer_options_default();
     size_t alike[] = {2, 0};
     struct ica_duplicate_set set = {.members = alike, .n_members = 2};
     answer->clustering.near_duplicates = (struct ica_near_duplicates){.n_sets = 1, .sets = &set};
-    options.shared_phrase = true;
-    ica_describer_destroy(answer->describer);
-    assert_int_equal(
-        ica_caption_describer_open(&answer->describer, &answer->reader.base, &options, NULL),
-        ICA_OK);
     assert_int_equal(describe(answer, NULL, NULL), ICA_OK);
     CHECK_ASKED(answer, 2, 4, 3, 6, 5, 8, 10, 9, 11); /* row 3 replaces the near-duplicate */
     assert_string_equal(answer->out[0].text, "shoes");
@@ -230,7 +211,7 @@ static void test_pictures_that_are_gone(void **state)
     answer->album.failures[10] = ICA_ENOTFOUND;
     assert_int_equal(describe(answer, NULL, NULL), ICA_OK);
     assert_string_equal(answer->reader.batches, "4 2 ");
-    assert_string_equal(answer->out[0].text, "a red shoe on a table"); /* of those that are left */
+    assert_string_equal(answer->out[0].text, "shoes"); /* of those that are left */
     assert_string_equal(answer->out[0].note, "");
     assert_string_equal(answer->out[2].text, "");
     assert_string_equal(answer->out[2].note, "Picture 10 is gone.");
@@ -263,7 +244,7 @@ static void test_no_picture_at_all(void **state)
     }
     answer->request.pictures = NULL;
     assert_int_equal(describe(answer, NULL, &err), ICA_EUNAVAILABLE);
-    assert_non_null(strstr(err.text, "reader"));
+    assert_non_null(strstr(err.text, "smolvlm"));
 }
 
 static void test_no_words(void **state)
@@ -326,39 +307,12 @@ static void test_progress_and_cancellation(void **state)
     assert_true(left > 18); /* before each picture is fetched and after each is seen */
 }
 
-static void test_options(void **state)
-{
-    struct answer *answer = *state;
-    static const struct ica_caption_describer_options wrong[] = {
-        {.pictures_per_cluster = 0, .n_beams = 1},
-        {.pictures_per_cluster = ICA_MAX_CAPTIONED_PICTURES + 1, .n_beams = 1},
-        {.pictures_per_cluster = 1, .n_beams = 0},
-        {.pictures_per_cluster = 1, .n_beams = ICA_MAX_BEAMS + 1},
-    };
-    struct ica_describer *describer;
-    for (size_t i = 0; i < sizeof wrong / sizeof *wrong; i++) {
-        assert_int_equal(
-            ica_caption_describer_open(&describer, &answer->reader.base, &wrong[i], NULL),
-            ICA_EINVALID);
-        assert_null(describer);
-    }
-    const struct ica_caption_describer_options one = {.pictures_per_cluster = 1, .n_beams = 3};
-    assert_int_equal(ica_caption_describer_open(&describer, &answer->reader.base, &one, NULL),
-                     ICA_OK);
-    answer->clusters[3].n_representatives = 0; /* as where nobody chose any */
-    assert_int_equal(ica_describer_describe(describer, &answer->request, NULL, answer->out, NULL),
-                     ICA_OK);
-    CHECK_ASKED(answer, 2, 6, 10, 11);
-    assert_int_equal(answer->reader.n_beams, 3);
-    ica_describer_destroy(describer);
-}
-
 #define TEST(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)
 
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        TEST(test_representatives_speak),
+        TEST(test_central_members_speak),
         TEST(test_near_duplicates_are_looked_at_once),
         TEST(test_shared_phrase_of_central_members),
         TEST(test_joined_as_the_proof_of_concept),
@@ -368,7 +322,6 @@ int main(void)
         TEST(test_no_words),
         TEST(test_failing_captioner),
         TEST(test_progress_and_cancellation),
-        TEST(test_options),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

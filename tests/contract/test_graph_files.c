@@ -110,8 +110,8 @@ static void test_other_files(void **state)
     assert_int_equal(list(GRAPHS "nowhere.onnx"), ICA_ENOTFOUND);
     assert_int_equal(list(ICA_TEST_DATA "/cli/help.txt"), ICA_EMODEL);
     assert_non_null(strstr(err.text, ".onnx"));
-    assert_int_equal(list(ICA_TEST_DATA "/blip/vision.xml"), ICA_OK);
-    assert_string_equal(files.names[0], "vision.bin");
+    assert_int_equal(list(ICA_WEIGHTS_DIR "/efficientnet-lite2/model.xml"), ICA_OK);
+    assert_string_equal(files.names[0], "model.bin");
 }
 
 /* Wherever it is cut off, a graph is none, or still one whose every file is known. */
@@ -188,9 +188,8 @@ static enum ica_status cut(const struct ica_buffer *whole, const char *output,
                            struct ica_buffer *part)
 {
     err = (struct ica_error){0};
-    const struct ica_graph_part wanted = {.n_outputs = 1, .outputs = &output};
     ica_buffer_init(part, 1 << 20);
-    return ica_onnx_cut(whole, &wanted, part, &err);
+    return ica_onnx_cut(whole, output, part, &err);
 }
 
 static bool names(const struct ica_buffer *graph, const char *text)
@@ -231,87 +230,6 @@ static void test_towers_are_cut_apart(void **state)
     ica_buffer_clear(&whole);
 }
 
-/* Append "TYPE(INPUT INPUT)=OUTPUT; " for each node of `graph`. */
-static void write_nodes(const struct ica_buffer *graph, char *text, size_t size)
-{
-    struct ica_onnx_span rest = {graph->data, graph->data + graph->size};
-    struct ica_onnx_field node;
-    while (rest.at < rest.end && ica_onnx_read_field(&rest, &node)) {
-        struct ica_onnx_span type = ica_onnx_find(node.content, ICA_ONNX_NODE_TYPE);
-        struct ica_onnx_span output = ica_onnx_find(node.content, ICA_ONNX_NODE_OUTPUT);
-        struct ica_onnx_field field;
-        size_t used = strlen(text);
-        used += (size_t)snprintf(text + used, size - used, "%.*s(", (int)(type.end - type.at),
-                                 (const char *)type.at);
-        while (node.content.at < node.content.end && ica_onnx_read_field(&node.content, &field)) {
-            if (field.number == ICA_ONNX_NODE_INPUT) {
-                used += (size_t)snprintf(text + used, size - used, "%.*s ",
-                                         (int)(field.content.end - field.content.at),
-                                         (const char *)field.content.at);
-            }
-        }
-        (void)snprintf(text + used, size - used, ")=%.*s; ", (int)(output.end - output.at),
-                       (const char *)output.at);
-    }
-}
-
-static void add_texts(struct ica_buffer *node, unsigned number, const char *const *texts)
-{
-    for (; *texts; texts++) {
-        assert_int_equal(ica_onnx_append_bytes(node, number, *texts, strlen(*texts), NULL), ICA_OK);
-    }
-}
-
-static void test_products_of_small_weights_are_widened(void **state)
-{
-    (void)state;
-    static const struct {
-        const char *type[2];
-        const char *inputs[5];
-        const char *outputs[4];
-        const char *expected;
-    } cases[] = {
-        {{"DynamicQuantizeLinear"},
-         {"x"},
-         {"y", "s", "n"},
-         "Identity(x )=y; Constant()=s; Constant()=n; "},
-        {{"MatMulInteger"},
-         {"y", "w", "n", "m"},
-         {"z"},
-         "Cast(w )=z/floats; Cast(m )=z/zero; Sub(z/floats z/zero )=z/moved; Constant()=z/one; "
-         "Mul(z/moved z/one )=z/weights; MatMul(y z/weights )=z; "},
-        {{"MatMulInteger"},
-         {"y", "w"},
-         {"z"},
-         "Cast(w )=z/floats; Constant()=z/one; Mul(z/floats z/one )=z/weights; "
-         "MatMul(y z/weights )=z; "},
-        {{"Add"}, {"a", "b"}, {"c"}, "Add(a b )=c; "},
-    };
-    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
-        struct ica_buffer node;
-        struct ica_buffer whole;
-        struct ica_buffer out;
-        struct ica_onnx_field field;
-        char text[512] = "";
-        ica_buffer_init(&node, 1 << 10);
-        ica_buffer_init(&whole, 1 << 10);
-        ica_buffer_init(&out, 1 << 12);
-        add_texts(&node, ICA_ONNX_NODE_INPUT, cases[i].inputs);
-        add_texts(&node, ICA_ONNX_NODE_OUTPUT, cases[i].outputs);
-        add_texts(&node, ICA_ONNX_NODE_TYPE, cases[i].type);
-        assert_int_equal(
-            ica_onnx_append_bytes(&whole, ICA_ONNX_GRAPH_NODE, node.data, node.size, NULL), ICA_OK);
-        struct ica_onnx_span rest = {whole.data, whole.data + whole.size};
-        assert_true(ica_onnx_read_field(&rest, &field));
-        assert_int_equal(ica_onnx_widen(&field, &out, NULL), ICA_OK);
-        write_nodes(&out, text, sizeof text);
-        assert_string_equal(text, cases[i].expected);
-        ica_buffer_clear(&node);
-        ica_buffer_clear(&whole);
-        ica_buffer_clear(&out);
-    }
-}
-
 /* Copies of exactly the size that is left, so that a sanitizer sees what is read behind them. */
 static void test_damaged_graphs_are_not_cut(void **state)
 {
@@ -347,7 +265,6 @@ int main(void)
         cmocka_unit_test(test_bytes_that_are_no_graph),
         cmocka_unit_test(test_nesting_is_bounded),
         cmocka_unit_test(test_towers_are_cut_apart),
-        cmocka_unit_test(test_products_of_small_weights_are_widened),
         cmocka_unit_test(test_damaged_graphs_are_not_cut),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);

@@ -10,20 +10,15 @@
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 
-/* Widened, a node may leave a constant that nobody needs to the second cut. */
-static void cut_twice(const uint8_t *data, size_t size, bool is_widened)
+static void cut_twice(const uint8_t *data, size_t size)
 {
-    static const char *const outputs[] = {"image_embeds"};
-    const struct ica_graph_part wanted = {
-        .n_outputs = 1, .outputs = outputs, .is_widened = is_widened};
     struct ica_buffer whole = {.data = (uint8_t *)data, .size = size};
     struct ica_buffer part;
     struct ica_buffer again;
     ica_buffer_init(&part, 2 * size + 16);
     ica_buffer_init(&again, 2 * size + 16);
-    if (!ica_onnx_cut(&whole, &wanted, &part, NULL)) {
-        if (ica_onnx_cut(&part, &wanted, &again, NULL) || again.size > part.size ||
-            (!is_widened && again.size != part.size)) {
+    if (!ica_onnx_cut(&whole, "image_embeds", &part, NULL)) {
+        if (ica_onnx_cut(&part, "image_embeds", &again, NULL) || again.size != part.size) {
             abort();
         }
     }
@@ -53,7 +48,6 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
         }
     }
     (void)fclose(file);
-    cut_twice(data, size, false);
-    cut_twice(data, size, true);
+    cut_twice(data, size);
     return 0;
 }

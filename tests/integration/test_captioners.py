@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-"""Captioning models in the store: older ones where they were installed, and those of today."""
+"""Captioning models in the store: SmolVLM, and those that the program cannot run."""
 import functools
 import http.server
 import json
@@ -7,20 +7,16 @@ import os
 import pathlib
 import shutil
 import subprocess
-import sys
 import tempfile
 import threading
 import unittest
 
 import server as support
+import tiny_checkpoint
 from server import Server
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
-sys.path.insert(0, str(ROOT / "tools/fixtures"))
-import make_tiny_florence
-
-RELEASED = ROOT / "tests" / "data" / "blip"  # an earlier export of tools/export_blip.py
-ONNX = ROOT / "tests" / "data" / "captioner" / "blip"  # the same weights, exported today
+RETIRED = ROOT / "tests" / "data" / "retired-models"  # manifests of 0.7.0
 TINY = ROOT / "tests" / "data" / "models" / "dinov2-tiny"
 PHOTOS = sorted((ROOT / "samples").glob("*.jpg"))[:10]
 OK, INVALID, NOT_FOUND, MODEL = 0, 2, 5, 9
@@ -32,6 +28,14 @@ class QuietFiles(http.server.SimpleHTTPRequestHandler):
 
 
 class CaptionersTest(unittest.TestCase):
+    @classmethod
+    def setUpClass(cls):
+        top = pathlib.Path(tempfile.mkdtemp(prefix="ica-captioner-"))
+        cls.addClassCleanup(shutil.rmtree, top)
+        subprocess.run([support.PROGRAM, "models", "add", tiny_checkpoint.write("smolvlm", top / "checkpoint"),
+                        "--name", "tiny", "--models-dir", top], check=True, capture_output=True)
+        cls.installed = top / "tiny"
+
     def setUp(self):
         self.folder = pathlib.Path(tempfile.mkdtemp(prefix="ica-captioners-"))
         self.addCleanup(shutil.rmtree, self.folder)
@@ -55,10 +59,10 @@ class CaptionersTest(unittest.TestCase):
         self.assertIn(said, done.stderr)
         return done.stderr
 
-    def captions(self, *arguments, describer="blip", **variables):
+    def captions(self, *arguments, **variables):
         """Joined by the strategy `poc`, which leaves them as they are: made-up weights name what no
         photo shows."""
-        document = json.loads(self.good("cluster", "-f", "json", "--quiet", "--describer", describer,
+        document = json.loads(self.good("cluster", "-f", "json", "--quiet", "--describer", "smolvlm",
                                         "--strategy", "poc", *arguments, *PHOTOS, **variables))
         self.assertEqual({group["description_note"] for group in document["clusters"]}, {None})
         return [group["description"] for group in document["clusters"]]
@@ -80,72 +84,75 @@ class CaptionersTest(unittest.TestCase):
             ROOT / "deps" / "models" / "efficientnet-lite2")
         return data
 
-    def test_an_installed_one_is_found_where_it_lay(self):
-        shutil.copytree(RELEASED, self.store / "blip")
+    def test_an_installed_one_is_found(self):
+        shutil.copytree(self.installed, self.store / "tiny")
         expected = self.captions("--models-dir", self.store)
         self.assertEqual(self.captions(ICA_MODELS_DIR=self.store), expected)
-        shutil.copytree(RELEASED, self.folder / "home" / "image-cluster-ai" / "models" / "blip")
+        shutil.copytree(self.installed, self.folder / "home" / "image-cluster-ai" / "models" / "tiny")
         self.assertEqual(self.captions(), expected)
-        data = self.data_folder()
-        shutil.copytree(RELEASED, data / "weights" / "blip")
-        self.assertEqual(self.captions("--data-dir", data, XDG_DATA_HOME=self.folder), expected)
-        self.assertEqual(self.captions(ICA_DATA_DIR=data, XDG_DATA_HOME=self.folder), expected)
+
+    def test_a_retired_one_can_be_listed_and_removed(self):
+        for name in ("blip", "florence-2"):
+            manifest = json.loads((RETIRED / f"{name}.json").read_text())
+            (self.store / name).mkdir(parents=True)
+            for file in manifest["files"]:
+                file.update(size=1, sha256="0" * 64)
+                (self.store / name / file["name"]).write_text("x")
+            (self.store / name / "manifest.json").write_text(json.dumps(manifest))
+        self.assertEqual([entry["name"] for entry in self.listed()], ["blip", "florence-2"])
+        self.good("cluster", "--quiet", "--models-dir", self.store, *PHOTOS)
+        for describer in ("blip", "florence"):
+            self.bad(INVALID, "smolvlm", "cluster", "--describer", describer, PHOTOS[0])
+        self.bad(NOT_FOUND, "models pull smolvlm-256m", "cluster", "--describer", "smolvlm", PHOTOS[0])
+        for name in ("blip", "florence-2"):
+            self.assertEqual(self.models("remove", name), f"Removed {name}\n")
+        self.assertEqual(os.listdir(self.store), [".lock"])
 
     def test_the_commands_know_it(self):
-        shutil.copytree(RELEASED, self.store / "blip")
+        shutil.copytree(self.installed, self.store / "tiny")
         (entry,) = self.listed()
         self.assertEqual((entry["name"], entry["architecture"], entry["state"]["installed"]),
-                         ("blip", "blip", "yes"))
-        self.assertNotIn('"blip"', json.dumps(json.loads(self.models("-f", "json"))["models"]))
-        self.assertRegex(self.models("list"), r"(?m)^  blip +1 +48 +- captions +- +yes ")
-        self.assertIn("captions:     blip", self.models("show", "blip"))
-        self.assertRegex(self.models("verify", "blip"), r"blip +ok +decoder.bin")
-        with (self.store / "blip" / "decoder.bin").open("r+b") as file:
+                         ("tiny", "smolvlm", "yes"))
+        self.assertNotIn('"tiny"', json.dumps(json.loads(self.models("-f", "json"))["models"]))
+        self.assertRegex(self.models("list"), r"(?m)^  tiny +1 +32 +- captions +- +yes ")
+        self.assertIn("captions:     smolvlm", self.models("show", "tiny"))
+        self.assertRegex(self.models("verify", "tiny"), r"tiny +ok +text.onnx")
+        with (self.store / "tiny" / "text.onnx").open("r+b") as file:
             file.write(b"x")
         done = self.run_program("models", "verify", "--models-dir", self.store)
         self.assertEqual(done.returncode, MODEL)
-        self.assertRegex(done.stdout, r"blip +differs +decoder.bin")
-        self.bad(INVALID, "writes captions", "models", "default", "blip")
-        self.bad(INVALID, "--describer blip", "cluster", "--model", "blip", PHOTOS[0])
-        self.assertEqual(self.models("remove", "blip"), "Removed blip\n")
+        self.assertRegex(done.stdout, r"tiny +differs +text.onnx")
+        self.bad(INVALID, "writes captions", "models", "default", "tiny")
+        self.bad(INVALID, "--describer smolvlm", "cluster", "--model", "tiny", PHOTOS[0])
+        self.assertEqual(self.models("remove", "tiny"), "Removed tiny\n")
         self.assertEqual((self.listed(), os.listdir(self.store)), ([], [".lock"]))
 
     def test_a_folder_is_added(self):
-        described = set()
-        for folder in (RELEASED, ONNX):
-            self.assertIn("--describer blip", self.models("add", folder))
-            self.assertTrue((self.store / "blip" / "manifest.json").exists())
-            described.add(tuple(self.captions("--models-dir", self.store, "--precision", "f32")))
-            self.bad(INVALID, "already", "models", "add", folder)
-            self.models("remove", "blip")
-        self.assertEqual(len(described), 1)
-        self.models("add", ONNX, "--name", "mine", "--licence", "MIT")
+        self.assertIn("--describer smolvlm", self.models("add", self.installed))
+        self.assertEqual(self.captions("--models-dir", self.store), self.captions("--models-dir", self.installed.parent))
+        self.bad(INVALID, "already", "models", "add", self.installed)
+        self.models("remove", "tiny")
+        self.models("add", self.installed, "--name", "mine", "--licence", "MIT")
         (entry,) = self.listed()
         self.assertEqual((entry["name"], entry["licence"]), ("mine", "MIT"))
         self.assertIn("--model dinov2-tiny", self.models("add", TINY))  # any model with a manifest
 
     def test_folders_that_are_no_models(self):
         damaged = self.folder / "damaged"
-        shutil.copytree(ONNX, damaged)
-        with (damaged / "decoder.onnx").open("r+b") as file:
+        shutil.copytree(self.installed, damaged)
+        with (damaged / "text.onnx").open("r+b") as file:
             file.write(b"x")
-        self.bad(INVALID, "decoder.onnx is damaged", "models", "add", damaged)
-        (damaged / "decoder.onnx").unlink()
-        self.bad(NOT_FOUND, "decoder.onnx", "models", "add", damaged)
+        self.bad(INVALID, "text.onnx is damaged", "models", "add", damaged)
+        (damaged / "text.onnx").unlink()
+        self.bad(NOT_FOUND, "text.onnx", "models", "add", damaged)
         self.bad(NOT_FOUND, "manifest.json", "models", "add", self.folder)
-        self.bad(INVALID, "--preset", "models", "add", ONNX, "--preset", "clip")
-        other = json.loads((ONNX / "manifest.json").read_text())
+        self.bad(INVALID, "--preset", "models", "add", self.installed, "--preset", "clip")
+        other = json.loads((self.installed / "manifest.json").read_text())
         other["captioner"]["architecture"] = "other"
-        shutil.copy(ONNX / "decoder.onnx", damaged)
+        shutil.copy(self.installed / "text.onnx", damaged)
         (damaged / "manifest.json").write_text(json.dumps(other))
         self.bad(INVALID, '"other"', "models", "add", damaged)
         self.assertEqual(self.listed(), [])
-
-    def test_what_to_do_without_one(self):
-        said = self.bad(NOT_FOUND, "image-cluster-ai models add", "cluster", "--describer", "blip",
-                        PHOTOS[0])
-        (tool,) = [word for word in said.split() if word.endswith("export_blip.py")]
-        self.assertTrue(pathlib.Path(tool).is_file())
 
     def offer(self, data, folder):
         """Add this folder's model to the catalogue, served by a mock hub."""
@@ -162,36 +169,29 @@ class CaptionersTest(unittest.TestCase):
     def test_a_newcomers_two_commands(self):
         data = self.data_folder()
         there = ("--data-dir", data)
-        published = self.folder / "published"
-        make_tiny_florence.write(published)
-        for folder, name, describer in ((ONNX, "blip", "blip"), (published, "florence-2", "florence")):
-            self.offer(data, folder)
-            self.bad(NOT_FOUND, f"models pull {name}", "cluster", "--describer", describer, *there,
-                     PHOTOS[0])
-            self.assertIn(f"--describer {describer}", self.models("pull", name, "--quiet", *there))
-            self.captions("--models-dir", self.store, *there, describer=describer)
-        self.assertEqual([entry["name"] for entry in self.listed()], ["blip", "florence-2"])
-        short, detailed = (self.captions("--models-dir", self.store, *there, *flags, describer="florence")
-                           for flags in ((), ("--detailed-captions",)))
-        self.assertNotEqual(short, detailed)
+        (data / "models" / "smolvlm-256m.json").unlink()
+        self.offer(data, self.installed)
+        self.bad(NOT_FOUND, "models pull tiny", "cluster", "--describer", "smolvlm", *there, PHOTOS[0])
+        self.assertIn("--describer smolvlm", self.models("pull", "tiny", "--quiet", *there))
+        self.captions("--models-dir", self.store, *there)
 
     def test_others_are_offered_where_images_are_embedded(self):
-        shutil.copytree(RELEASED, self.store / "blip")
+        shutil.copytree(self.installed, self.store / "tiny")
         data = self.data_folder()
         (data / "weights" / "efficientnet-lite2").unlink()
-        self.assertNotIn("blip", self.models("default"))
+        self.assertNotIn("tiny", self.models("default"))
         self.bad(NOT_FOUND, "No model is installed", "search", "--image", PHOTOS[0],
                  "--data-dir", data, "--index", self.folder / "index.db", ROOT / "samples")
 
     def test_servers_list_it(self):
-        shutil.copytree(ONNX, self.store / "blip")
+        shutil.copytree(self.installed, self.store / "tiny")
         with Server("--models-dir", os.fspath(self.store)) as server:
             answer = server.request("GET", "/v1/models").json
-            self.assertNotIn("blip", [model["name"] for model in answer["data"]])
+            self.assertNotIn("tiny", [model["name"] for model in answer["data"]])
             (captioner,) = answer["captioners"]
-            self.assertEqual((captioner["id"], captioner["architecture"]), ("blip@1", "blip"))
-            self.assertEqual(server.request("GET", "/v1/models/blip").json, captioner)
-            self.assertIn("blip", server.request("GET", "/v1/info").json["describers"])
+            self.assertEqual((captioner["id"], captioner["architecture"]), ("tiny@1", "smolvlm"))
+            self.assertEqual(server.request("GET", "/v1/models/tiny").json, captioner)
+            self.assertIn("smolvlm", server.request("GET", "/v1/info").json["describers"])
 
 
 if __name__ == "__main__":

@@ -1,12 +1,13 @@
 # SPDX-License-Identifier: Apache-2.0
 """A collection holds the embeddings of several models."""
 import contextlib
+import json
 import shutil
 import sqlite3
 import subprocess
 
 import server as support
-from collection_server import CollectionTest, Keeper, photo, photos
+from collection_server import CollectionTest, Keeper, local_store_only, photo, photos
 
 OTHER_MODEL = (*support.ONNX_MODEL[:2], "--model", "clip-tiny", "--describer", "none")
 
@@ -22,6 +23,19 @@ class Models(CollectionTest):
     def update(self, server, address):
         self.assertEqual(server.send_json("POST", address + "/update", {}).status, 202)
         server.wait()
+
+    @local_store_only
+    def test_the_default_describer_stands_in_for_a_retired_one(self):
+        self.model_flags = ()
+        self.write(photos(("red", 2), ("blue", 2)))
+        self.command("add", self.photos)
+        expected = json.loads(self.command("show", "photos", "-f", "json"))
+        for describer in ("florence", "blip"):
+            with contextlib.closing(sqlite3.connect(self.store / "collections.db")) as database, database:
+                database.execute("UPDATE groupings SET settings = ?, is_due = 1", (f"describer={describer}",))
+            self.command("update", "photos")
+            shown = json.loads(self.command("show", "photos", "-f", "json"))
+            self.assertEqual((shown["describer"], shown["clusters"]), ("concepts", expected["clusters"]))
 
     def test_servers_with_different_models_keep_each_others_embeddings(self):
         self.write(photos(("red", 2), ("blue", 2)))

@@ -17,7 +17,8 @@ import tiny_checkpoint
 PHOTOS = sorted(pathlib.Path(support.SAMPLES).glob("*.jpg"))[:10]
 OPTIONS = {"describer": "smolvlm", "strategy": "poc"}
 NAME = "tiny-vlm"
-NOT_FOUND = 5
+GRAPH = "image.onnx"
+INVALID, NOT_FOUND = 2, 5
 
 
 def run(*arguments, check=True):
@@ -57,6 +58,35 @@ class SmolVLMTest(unittest.TestCase):
         done = run("cluster", "--describer", "smolvlm", "--models-dir", self.folder / "empty", PHOTOS[0], check=False)
         self.assertEqual(done.returncode, NOT_FOUND)
         self.assertIn("models pull smolvlm-256m", done.stderr)
+
+    def described_by(self, describer, store):
+        done = run("cluster", "-f", "json", "--describer", describer, "--models-dir", store, "--precision", "f32", *PHOTOS)
+        return json.loads(done.stdout), done.stderr
+
+    def test_groups_get_different_texts_with_any_number_of_threads(self):
+        document, _ = self.described_by("smolvlm", self.store)
+        self.assertEqual(document["describer"], "smolvlm")
+        self.assertEqual(len({text for text, _ in texts(document)}), len(document["clusters"]))
+        self.assertEqual(self.cluster("--threads", "1")[0], self.cluster()[0])
+
+    def test_a_file_of_another_size_is_an_error_only_if_the_model_is_wanted(self):
+        store = shutil.copytree(self.store, self.folder / "longer")
+        with (store / NAME / GRAPH).open("ab") as file:
+            file.write(b"x")
+        done = run("cluster", "--describer", "smolvlm", "--models-dir", store, *PHOTOS, check=False)
+        self.assertEqual(done.returncode, INVALID)
+        self.assertIn(GRAPH, done.stderr)
+        document, messages = self.described_by("auto", store)
+        self.assertEqual(document["describer"], "concepts")
+        self.assertIn(GRAPH, messages)
+
+    def test_another_describer_stands_in_for_a_file_of_other_content(self):
+        store = shutil.copytree(self.store, self.folder / "changed")
+        with (store / NAME / GRAPH).open("r+b") as file:
+            file.write(b"x")
+        for text, note in texts(self.described_by("smolvlm", store)[0]):
+            self.assertIn("SHA-256", note)
+            self.assertTrue(text)
 
     def test_float_graphs_work_without_the_int8_files(self):
         store = shutil.copytree(self.store, self.folder / "float-only")

@@ -404,7 +404,7 @@ class Info(api.TestCase):
             self.assertEqual(info["name"], "Image Cluster AI")
             self.assertEqual(info["strategies"], ["auto", "hdbscan", "agglomerative", "kmeans", "poc", "events"])
             self.assertEqual(info["noise"], ["singletons", "group", "assign"])
-            self.assertEqual([d for d in info["describers"] if d != "blip"], ["concepts", "none"])
+            self.assertEqual(info["describers"], ["concepts", "none"])
             self.assertLessEqual({"jpeg", "png", "heic", "avif"}, set(info["formats"]))
             self.assertEqual(info["model"], cluster([file(*RED)], server).json["model"])
             self.assertEqual(server.stop(), 0)

@@ -9,6 +9,7 @@ import math
 import pathlib
 import random
 import struct
+import sys
 
 TOKENIZERS = pathlib.Path(__file__).resolve().parents[1] / "data" / "tokenizers"
 WIDTH, MLP, LAYERS, PATCH, SIDE = 64, 96, 2, 8, 32
@@ -175,3 +176,7 @@ def write(kind, folder):
     for name, content in files.items():
         (folder / name).write_text(json.dumps(content), encoding="utf-8")
     return folder
+
+
+if __name__ == "__main__":
+    write(sys.argv[1], sys.argv[2])

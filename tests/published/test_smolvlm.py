@@ -36,13 +36,11 @@ class SmolVLMTest(unittest.TestCase):
     def test_float32_tokens_equal_those_of_transformers(self):
         captions = json.loads(REFERENCE.read_text())["captions"][slice(None) if support.LONG else slice(1, None, 5)]  # each takes seconds
         program = pathlib.Path(support.REAL_PROGRAM).with_name("bench_captions")  # prints tokens
-        for n_beams in sorted({caption["beams"] for caption in captions}):
-            wanted = [caption for caption in captions if caption["beams"] == n_beams]
-            images = [ROOT / "samples" / caption["image"] for caption in wanted]
-            output = subprocess.check_output([program, self.store / NAME, "2", str(n_beams), *images], text=True,
-                                             env={**os.environ, "ICA_EXACT": "1"})
-            tokens = [[int(token) for token in line.split()] for line in output.splitlines()[1:]]
-            self.assertEqual(tokens, [caption["tokens"] for caption in wanted], f"{n_beams} beams")
+        images = [ROOT / "samples" / caption["image"] for caption in captions]
+        output = subprocess.check_output([program, self.store / NAME, "2", *images], text=True,
+                                         env={**os.environ, "ICA_EXACT": "1"})
+        tokens = [[int(token) for token in line.split()] for line in output.splitlines()[1:]]
+        self.assertEqual(tokens, [caption["tokens"] for caption in captions])
 
     def test_command_line(self):
         images = sorted(ROOT.glob("samples/*.jpg"))[slice(10, None) if support.LONG else slice(15, 25)]

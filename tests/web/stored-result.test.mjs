@@ -24,3 +24,13 @@ for (const format of [1, 2]) {
     assert.deepEqual(kinds, ["rename", "move", "move", "move", "merge", "rename", "moveToTheme"]);
   });
 }
+
+test("a result whose describer is retired opens with the default one", () => {
+  const { run } = JSON.parse(readFileSync(new URL("../data/page/last-result-2.json", import.meta.url), "utf8"));
+  const reopenedWith = (describer) => {
+    const runs = [{ ...run.runs[0], options: { describer, language: "pt" } }];
+    return reopen({ result: { ...run, runs } })[0].options;
+  };
+  assert.deepEqual(["florence", "blip", "smolvlm"].map(reopenedWith),
+    [{ language: "pt" }, { language: "pt" }, { describer: "smolvlm", language: "pt" }]);
+});

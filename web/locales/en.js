@@ -125,8 +125,6 @@ export default {
         cascade: "Best names (SigLIP)",
         "zero-shot": "Zero-shot labels",
         smolvlm: "Captions (SmolVLM)",
-        florence: "Captions (Florence-2)",
-        blip: "Captions (BLIP)",
         openai: "OpenAI-compatible server",
         none: "None",
       },

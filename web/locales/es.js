@@ -128,8 +128,6 @@ export default {
         cascade: "Mejores nombres (SigLIP)",
         "zero-shot": "Etiquetas zero-shot",
         smolvlm: "Leyendas (SmolVLM)",
-        florence: "Leyendas (Florence-2)",
-        blip: "Leyendas (BLIP)",
         openai: "Servidor compatible con OpenAI",
         none: "Ninguno",
       },

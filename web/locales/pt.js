@@ -128,8 +128,6 @@ export default {
         cascade: "Melhores nomes (SigLIP)",
         "zero-shot": "Rótulos zero-shot",
         smolvlm: "Legendas (SmolVLM)",
-        florence: "Legendas (Florence-2)",
-        blip: "Legendas (BLIP)",
         openai: "Servidor compatível com OpenAI",
         none: "Nenhum",
       },

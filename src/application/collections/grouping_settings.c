@@ -23,11 +23,18 @@ static const struct ica_option *find_option(const char *name)
     return NULL;
 }
 
+/* Stores of 0.7.0 and older may name these describers. The default one stands in for them. */
+static bool is_retired_describer(const char *name, const char *value)
+{
+    return strcmp(name, "describer") == 0 &&
+           (strcmp(value, "florence") == 0 || strcmp(value, "blip") == 0);
+}
+
 static enum ica_status set_option(const char *name, const char *value,
                                   struct ica_grouping_options *out, struct ica_error *err)
 {
     char expected[200];
-    if (strcmp(name, SLIDER) == 0) {
+    if (strcmp(name, SLIDER) == 0 || is_retired_describer(name, value)) {
         return ICA_OK;
     }
     if (strcmp(name, ICA_CLASSES_FROM) == 0 || strcmp(name, ICA_STOP_OF) == 0) {

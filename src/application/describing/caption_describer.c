@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Three steps: choose the pictures, caption them in batches, make one text per cluster.
  *
- * The pictures of a cluster are its representatives, the medoid first; for a shared phrase its most
- * central members; for joined captions its first members in the order of the rows, as the proof of
- * concept took them. Pictures that are near-duplicates of one another, in whatever clusters they
+ * The pictures of a cluster are its most central members; for joined captions its first members in
+ * the order of the rows, as the proof of concept took them.
+ * Pictures that are near-duplicates of one another, in whatever clusters they
  * are, are looked at once. Pictures are decoded one batch at a time, so that a handful of them is
  * in memory however many clusters there are. One that cannot be had is left out: the others of its
  * cluster speak for it. */
@@ -22,9 +22,7 @@
 
 struct caption_describer {
     struct ica_describer base;
-    struct ica_describer_ops ops; /* with the captioner's name */
     struct ica_captioner *captioner;
-    struct ica_caption_describer_options options;
 };
 
 /* A picture to be captioned. */
@@ -42,15 +40,16 @@ struct work {
     struct look *looks;
     size_t n_looks;
     size_t *look_of_row; /* one per row: index into looks, or NO_LOOK */
-    size_t *looks_of;    /* per cluster options.pictures_per_cluster indices into looks */
+    size_t *looks_of;    /* per cluster N_PICTURES indices into looks */
     size_t *n_looks_of;  /* per cluster: how many of these */
     size_t n_done;       /* looks of the batches before */
     struct ica_scratch memory;
 };
 
-#define NO_LOOK SIZE_MAX
+#define NO_LOOK    SIZE_MAX
+#define N_PICTURES 3 /* captioned per cluster */
 
-static_assert(ICA_MAX_CAPTIONED_PICTURES <= ICA_MAX_SHARED_CAPTIONS, "all captions can vote");
+static_assert(N_PICTURES <= ICA_MAX_SHARED_CAPTIONS, "all captions can vote");
 
 /* ---- Choosing ----------------------------------------------------------------------------------
  */
@@ -75,20 +74,6 @@ static size_t first_members(const struct ica_cluster *cluster, size_t max, size_
     return n;
 }
 
-static size_t choose(const struct work *work, const struct ica_cluster *cluster, size_t *rows)
-{
-    size_t max = work->describer->options.pictures_per_cluster;
-    if (work->request->joined_captions) {
-        return first_members(cluster, max, rows);
-    }
-    size_t n = ica_size_min(cluster->n_representatives, max);
-    memcpy(rows, cluster->representatives, n * sizeof *rows);
-    if (n == 0) {
-        rows[n++] = cluster->medoid;
-    }
-    return n;
-}
-
 /* The row to look at instead of `row`, the same for all near-duplicates: `stand_in` has one for
  * each row that has any. Joined captions are those of the members themselves. */
 static void find_stand_ins(const struct ica_describe_request *request, size_t *stand_in)
@@ -107,13 +92,12 @@ static void find_stand_ins(const struct ica_describe_request *request, size_t *s
 
 static void add_look(struct work *work, size_t cluster, size_t row)
 {
-    size_t max = work->describer->options.pictures_per_cluster;
     size_t *look = &work->look_of_row[row];
     if (*look == NO_LOOK) {
         *look = work->n_looks;
         work->looks[work->n_looks++] = (struct look){.row = row};
     }
-    size_t *of_cluster = work->looks_of + cluster * max;
+    size_t *of_cluster = work->looks_of + cluster * N_PICTURES;
     size_t n = work->n_looks_of[cluster];
     for (size_t i = 0; i < n && !work->request->joined_captions; i++) {
         if (of_cluster[i] == *look) {
@@ -126,13 +110,12 @@ static void add_look(struct work *work, size_t cluster, size_t row)
 
 static void add_looks(struct work *work, size_t index, const size_t *stand_in)
 {
-    const struct ica_caption_describer_options *options = &work->describer->options;
     const struct ica_cluster *cluster = &work->request->clustering->clusters[index];
-    size_t chosen[ICA_MAX_CAPTIONED_PICTURES];
-    bool is_central = options->shared_phrase && !work->request->joined_captions;
-    const size_t *rows = is_central ? cluster->members : chosen;
-    size_t n = is_central ? cluster->n_members : choose(work, cluster, chosen);
-    for (size_t i = 0; i < n && work->n_looks_of[index] < options->pictures_per_cluster; i++) {
+    size_t first[N_PICTURES];
+    bool is_joined = work->request->joined_captions;
+    const size_t *rows = is_joined ? first : cluster->members;
+    size_t n = is_joined ? first_members(cluster, N_PICTURES, first) : cluster->n_members;
+    for (size_t i = 0; i < n && work->n_looks_of[index] < N_PICTURES; i++) {
         add_look(work, index, stand_in[rows[i]]);
     }
 }
@@ -140,13 +123,12 @@ static void add_looks(struct work *work, size_t index, const size_t *stand_in)
 static enum ica_status work_init(struct work *work, struct ica_error *err)
 {
     const struct ica_clustering *clustering = work->request->clustering;
-    size_t max = work->describer->options.pictures_per_cluster;
     size_t n = clustering->n_clusters;
     size_t *stand_in = ica_scratch_array(&work->memory, clustering->n, sizeof *stand_in);
     work->look_of_row = ica_scratch_array(&work->memory, clustering->n, sizeof *work->look_of_row);
     work->n_looks_of = ica_scratch_array(&work->memory, n, sizeof *work->n_looks_of);
-    work->looks_of = ica_scratch_array(&work->memory, n, max * sizeof *work->looks_of);
-    work->looks = ica_scratch_array(&work->memory, n, max * sizeof *work->looks);
+    work->looks_of = ica_scratch_array(&work->memory, n, N_PICTURES * sizeof *work->looks_of);
+    work->looks = ica_scratch_array(&work->memory, n, N_PICTURES * sizeof *work->looks);
     if (work->memory.failed) {
         return ica_error_nomem(err, "the descriptions");
     }
@@ -199,8 +181,7 @@ static enum ica_status ask_captioner(const struct work *work, size_t n,
 {
     struct ica_error failure = {0};
     enum ica_status status =
-        ica_captioner_caption(work->describer->captioner, n, pictures,
-                              work->describer->options.n_beams, monitor, captions, &failure);
+        ica_captioner_caption(work->describer->captioner, n, pictures, monitor, captions, &failure);
     bool of_files = status == ICA_ENOTFOUND || status == ICA_EINVALID;
     return status ? ica_error_set(err, of_files ? ICA_EMODEL : status, "%s", failure.text) : ICA_OK;
 }
@@ -253,12 +234,11 @@ static enum ica_status caption_all(struct work *work, struct ica_error *err)
 
 static void tell(const struct work *work, size_t cluster, struct ica_description *out)
 {
-    const char *texts[ICA_MAX_CAPTIONED_PICTURES];
+    const char *texts[N_PICTURES];
     size_t n = 0;
     const struct look *silent = NULL;
     for (size_t i = 0; i < work->n_looks_of[cluster]; i++) {
-        size_t max = work->describer->options.pictures_per_cluster;
-        const struct look *look = &work->looks[work->looks_of[cluster * max + i]];
+        const struct look *look = &work->looks[work->looks_of[cluster * N_PICTURES + i]];
         if (look->text[0]) {
             texts[n++] = look->text;
         } else if (!silent) {
@@ -273,12 +253,10 @@ static void tell(const struct work *work, size_t cluster, struct ica_description
     } else if (work->request->joined_captions) {
         ica_captions_join(texts, n, out->text, sizeof out->text);
         out->score = 1;
-    } else if (work->describer->options.shared_phrase) {
+    } else {
         out->score = ica_captions_shared_phrase(texts, n, out->text, sizeof out->text);
         (void)snprintf(out->note, sizeof out->note, "%s",
                        out->text[0] ? "" : "The captions have no subject in common.");
-    } else {
-        out->score = ica_captions_summarise(texts, n, out->text, sizeof out->text);
     }
 }
 
@@ -318,42 +296,24 @@ static void destroy(struct ica_describer *self)
     free(self);
 }
 
-struct ica_caption_describer_options ica_caption_describer_options_default(void)
-{
-    return (struct ica_caption_describer_options){
-        .pictures_per_cluster = ICA_DEFAULT_CAPTIONED_PICTURES,
-        .n_beams = 1,
-    };
-}
-
 enum ica_status ica_caption_describer_open(struct ica_describer **out,
-                                           struct ica_captioner *captioner,
-                                           const struct ica_caption_describer_options *options,
-                                           struct ica_error *err)
+                                           struct ica_captioner *captioner, struct ica_error *err)
 {
-    *out = NULL;
-    if (options->pictures_per_cluster == 0 ||
-        options->pictures_per_cluster > ICA_MAX_CAPTIONED_PICTURES || options->n_beams == 0 ||
-        options->n_beams > ICA_MAX_BEAMS) {
-        return ica_error_set(err, ICA_EINVALID,
-                             "A describer takes 1 to %d images and 1 to %d beams.",
-                             ICA_MAX_CAPTIONED_PICTURES, ICA_MAX_BEAMS);
-    }
-    struct caption_describer *describer = calloc(1, sizeof *describer);
-    if (!describer) {
-        return ica_error_nomem(err, "the describer");
-    }
-    describer->ops = (struct ica_describer_ops){
-        .name = captioner->ops->name,
+    static const struct ica_describer_ops ops = {
+        .name = ICA_SMOLVLM_DESCRIBER,
         .looks_at_pictures = true,
         .writes_captions = true,
-        .proposes_phrases = options->shared_phrase,
+        .proposes_phrases = true,
         .describe = describe,
         .destroy = destroy,
     };
-    describer->base.ops = &describer->ops;
+    struct caption_describer *describer = calloc(1, sizeof *describer);
+    *out = NULL;
+    if (!describer) {
+        return ica_error_nomem(err, "the describer");
+    }
+    describer->base.ops = &ops;
     describer->captioner = captioner;
-    describer->options = *options;
     *out = &describer->base;
     return ICA_OK;
 }

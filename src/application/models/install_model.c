@@ -179,9 +179,6 @@ enum ica_status ica_install_model(const struct ica_model_tools *tools, struct ic
     } else if (!is_found && strcmp(package->graph, package->text_graph) == 0) {
         memcpy(whole, package->graph, sizeof whole);
         status = ica_split_towers(tools, staging, package, err);
-    } else if (package->question.encoder[0] && !package->question.memory[0]) {
-        memcpy(whole, package->text_graph, sizeof whole);
-        status = ica_split_decoder(tools, staging, &model->caption, package, err);
     }
     if (status) {
         return status;

@@ -39,12 +39,9 @@ enum ica_status ica_graph_find_text(const struct ica_graph_info *info,
                                     struct ica_error *err) ICA_MUST_CHECK;
 
 /* ---- Splitting graphs (split_graph.c) ----
- * Some exports hold in one graph what is computed at different times. Such a graph is cut in two
- * when its model is installed, so that neither part costs time or memory when the other is wanted.
- */
-
-/* Some exports have both towers of a model in one graph, which needs an image and a text at once.
- * Splitting it lets an image be embedded without running the text tower. */
+ * Some exports have both towers of a model in one graph, which needs an image and a text at once.
+ * It is cut in two when its model is installed, so that neither tower costs time or memory when the
+ * other is wanted. */
 
 /* Cut the package's graph, which lies in the staging, into vision_model.onnx and text_model.onnx
  * there, and put these into the package instead. The graph itself stays where it is. ICA_EMODEL (it
@@ -53,19 +50,6 @@ enum ica_status ica_graph_find_text(const struct ica_graph_info *info,
 enum ica_status ica_split_towers(const struct ica_model_tools *tools, struct ica_staging *staging,
                                  struct ica_model_package *package,
                                  struct ica_error *err) ICA_MUST_CHECK;
-
-/* Published decoders have two branches: one for a caption's first step, which also computes the
- * cross-attention keys and values from the encoder's output, and one for later steps. The second
- * can do the first step too, so only the keys and values are needed from the first. */
-
-/* Cut the captioner's text graph in the staging folder into decoder.onnx and decoder_memory.onnx
- * there, and put these into the package instead. The graph itself stays where it is. In all three
- * text graphs, 8-bit weights are stored so that the engine does not expand them. Fails like
- * ica_split_towers(). */
-enum ica_status ica_split_decoder(const struct ica_model_tools *tools, struct ica_staging *staging,
-                                  const struct ica_caption_decoder *shape,
-                                  struct ica_model_package *package,
-                                  struct ica_error *err) ICA_MUST_CHECK;
 
 /* ---- Smoke test (smoke_test.c) ---- */
 

@@ -8,7 +8,6 @@
 
 struct lazy_captioner {
     struct ica_captioner base;
-    struct ica_captioner_ops ops; /* per instance, to carry the architecture's name */
     struct ica_resident resident;
     struct ica_residents *residents;
     ica_open_captioner *open;
@@ -35,14 +34,14 @@ static void unload(struct ica_resident *resident)
 }
 
 static enum ica_status caption(struct ica_captioner *self, size_t n,
-                               const struct ica_pixels pictures[], size_t n_beams,
+                               const struct ica_pixels pictures[],
                                const struct ica_monitor *monitor, struct ica_caption out[],
                                struct ica_error *err)
 {
     struct lazy_captioner *lazy = (struct lazy_captioner *)self;
     enum ica_status status = ica_residents_acquire(lazy->residents, &lazy->resident, err);
     if (!status) {
-        status = ica_captioner_caption(lazy->loaded, n, pictures, n_beams, monitor, out, err);
+        status = ica_captioner_caption(lazy->loaded, n, pictures, monitor, out, err);
         ica_residents_release(lazy->residents, &lazy->resident);
     }
     return status;
@@ -74,6 +73,7 @@ enum ica_status ica_model_set_open_captioner(struct ica_model_set *set, ica_open
                                              const struct ica_captioner_config *config,
                                              struct ica_captioner **out, struct ica_error *err)
 {
+    static const struct ica_captioner_ops ops = {.caption = caption, .destroy = destroy};
     struct ica_captioner *probe = NULL;
     *out = NULL;
     enum ica_status status = open(&probe, config, err);
@@ -83,10 +83,7 @@ enum ica_status ica_model_set_open_captioner(struct ica_model_set *set, ica_open
     struct lazy_captioner *lazy = calloc(1, sizeof *lazy);
     if (lazy) {
         *lazy = (struct lazy_captioner){
-            .base = {.ops = &lazy->ops, .crop = probe->crop, .max_pictures = probe->max_pictures},
-            .ops = {.name = config->model->caption.architecture,
-                    .caption = caption,
-                    .destroy = destroy},
+            .base = {.ops = &ops, .crop = probe->crop, .max_pictures = probe->max_pictures},
             .resident = {.name = config->model->name,
                          .bytes = model_bytes(config),
                          .load = load,

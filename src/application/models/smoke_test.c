@@ -142,7 +142,7 @@ enum ica_status ica_captioner_smoke_test(ica_open_captioner *open,
         status = open(&captioner, config, err);
     }
     if (!status) {
-        status = ica_captioner_caption(captioner, 1, &picture, 1, NULL, &caption, err);
+        status = ica_captioner_caption(captioner, 1, &picture, NULL, &caption, err);
     }
     ica_captioner_destroy(captioner);
     ica_pixels_clear(&picture);

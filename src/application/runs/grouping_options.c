@@ -18,8 +18,7 @@ static_assert(offsetof(struct ica_grouping_options, clustering) == 0,
 static const struct ica_choice describers[] = {
     {.name = ICA_AUTO_DESCRIBER},     {.name = ICA_CASCADE_DESCRIBER},
     {.name = ICA_CONCEPTS_DESCRIBER}, {.name = ICA_ZERO_SHOT_DESCRIBER},
-    {.name = ICA_SMOLVLM_DESCRIBER},  {.name = ICA_FLORENCE_DESCRIBER},
-    {.name = ICA_BLIP_DESCRIBER},     {.name = ICA_OPENAI_DESCRIBER},
+    {.name = ICA_SMOLVLM_DESCRIBER},  {.name = ICA_OPENAI_DESCRIBER},
     {.name = ICA_NO_DESCRIBER},       {0},
 };
 
@@ -57,11 +56,10 @@ static const struct ica_option options[] = {
      .help = "how to name groups: `concepts` is fast and uses a few words; `cascade` improves "
              "those names with SigLIP, as far as the effort allows; `zero-shot` uses the "
              "model's own text encoder; `auto` is `zero-shot` if the model has one, else `cascade` "
-             "if SigLIP is installed, else `concepts`; `smolvlm`, `florence` and `blip`, if "
-             "installed, caption a few images per group in English; `openai` uses a captioning "
+             "if SigLIP is installed, else `concepts`; `smolvlm`, if "
+             "installed, captions a few images per group in English; `openai` uses a captioning "
              "server; `none` skips naming",
-     .details = "`smolvlm`, `florence`, `blip` and `openai` take a second or more for each group. "
- "`florence` and `blip` are deprecated."},
+     .details = "`smolvlm` and `openai` take a second or more for each group."},
     {.name = "language", .type = ICA_OPTION_CHOICE, INTO(language),
      .group = "Model and descriptions", .argument = "CODE",
      .fallback = "en", .choices = ica_languages,

@@ -82,8 +82,7 @@ static char *find_checkpoint(const char *path)
         return NULL;
     }
     bool is_checkpoint =
-        is_weights || (has_file(given, ICA_CHECKPOINT_CONFIG) &&
-                       !has_file(given, "manifest.json") && !has_file(given, "blip.json"));
+        is_weights || (has_file(given, ICA_CHECKPOINT_CONFIG) && !has_file(given, "manifest.json"));
     char *folder = is_checkpoint ? realpath(given, NULL) : NULL;
     free(given);
     return folder;

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Greedy decoding and beam search of captions, over any model that scores the next token. */
+/* Greedy decoding of captions, over any model that scores the next token. */
 #ifndef ICA_DOMAIN_CAPTION_GENERATION_H
 #define ICA_DOMAIN_CAPTION_GENERATION_H
 
@@ -12,16 +12,11 @@
 /* ---- generation.c ---- */
 
 #define ICA_MAX_CAPTION_TOKENS 64
-#define ICA_MAX_BEAMS          8
 
 struct ica_generation_options {
-    size_t n_beams;    /* 1 = greedy, up to ICA_MAX_BEAMS */
     size_t max_length; /* 2 to ICA_MAX_CAPTION_TOKENS tokens, the first and the last included */
     uint32_t begin;    /* the token that all captions begin with */
-    bool has_first;    /* force `first` as the token after `begin` */
-    uint32_t first;
-    uint32_t end;     /* end-of-sequence token */
-    size_t no_repeat; /* size of n-grams that must not repeat; 0 = no restriction */
+    uint32_t end;      /* end-of-sequence token */
 };
 
 /* The tokens of one caption, from `begin` to `end` or the maximum length. */
@@ -30,20 +25,18 @@ struct ica_token_row {
     size_t n;
 };
 
-/* The language model. Its batch has a row per caption and beam: `caption * n_beams + beam`. */
+/* The language model. Its batch has a row per caption. */
 struct ica_token_model {
-    /* One decoding step: row i continues row parents[i] of the previous call with tokens[i] at
-     * `position`. `parents` is ignored at position 0. `*logits` gets the next-token scores
-     * (log-probabilities up to a constant), rows x n_tokens, owned by the model and valid until the
-     * next call. */
+    /* One decoding step: row i goes on with tokens[i] at `position`. `*logits` gets the scores of
+     * the next token, rows x n_tokens, owned by the model and valid until the next call. */
     enum ica_status (*step)(struct ica_token_model *self, size_t position, const uint32_t *tokens,
-                            const size_t *parents, const float **logits, struct ica_error *err);
+                            const float **logits, struct ica_error *err);
 
-    size_t n_tokens; /* vocabulary size, > n_beams */
+    size_t n_tokens; /* vocabulary size */
 };
 
-/* Generate `n_captions` independent captions. Fails with ICA_EINVALID (an option is out of range),
- * ICA_EMODEL (a score is not finite), ICA_ENOMEM or the model's error. */
+/* Generate `n_captions` independent captions. Fails with ICA_EINVALID (`max_length` is out of
+ * range), ICA_EMODEL (a score is not finite), ICA_ENOMEM or the model's error. */
 enum ica_status ica_generate(struct ica_token_model *model,
                              const struct ica_generation_options *options, size_t n_captions,
                              struct ica_token_row *out, struct ica_error *err) ICA_MUST_CHECK;

@@ -51,6 +51,13 @@ function migrateJournal(collection, journal) {
 }
 
 /**
+ * Results of 0.7.0 and older may name these describers. The default one stands in for them.
+ * @param {Record<string, string>} options
+ */
+const withoutRetiredDescriber = (options) => Object.fromEntries(Object.entries(options)
+  .filter(([name, value]) => name !== "describer" || !["florence", "blip"].includes(value)));
+
+/**
  * @param {Found} found
  * @returns {Run[]} its groupings with their edits; the one that was shown comes last
  */
@@ -59,7 +66,8 @@ export function reopen({ result, edits }) {
   if (edits?.format === 2) {
     log.saved = edits.log;
   }
-  return (result.format === 2 ? result.runs : [result]).map(({ answer, options, seconds, isPreview }) => {
+  return (result.format === 2 ? result.runs : [result]).map(({ answer, options: stored, seconds, isPreview }) => {
+    const options = withoutRetiredDescriber(stored);
     const collection = new Collection(answer, { log, options, skipped: result.skipped });
     const view = edits?.format === 2 ? edits.views[criterionOf(options)] : edits;
     collection.texts = view?.texts ?? collection.texts;

@@ -9,7 +9,7 @@
 #include <string.h>
 #include <time.h>
 
-#include "adapters/describers/captioning/captioning_model.h"
+#include "adapters/describers/captioning/smolvlm_model.h"
 #include "base/deadline.h"
 #include "base/log.h"
 
@@ -17,14 +17,12 @@
 
 struct network_captioner {
     struct ica_captioner base;
-    struct ica_captioner_ops ops; /* with the architecture's name */
-    const struct ica_captioning_ops *architecture;
     struct ica_captioner_config config;
     /* Who has the model */
     pthread_mutex_t mutex;
     pthread_cond_t available;
-    bool busy;                          /* guarded by mutex */
-    struct ica_captioning_model *model; /* of whoever has it; NULL before it is needed */
+    bool busy;                 /* guarded by mutex */
+    struct ica_smolvlm *model; /* of whoever has it; NULL before it is needed */
 };
 
 static enum ica_status acquire(struct network_captioner *captioner, size_t n,
@@ -50,68 +48,8 @@ static void release(struct network_captioner *captioner)
     (void)pthread_mutex_unlock(&captioner->mutex);
 }
 
-static void close_model(struct network_captioner *captioner)
-{
-    if (captioner->model) {
-        captioner->architecture->close(captioner->model);
-    }
-    free(captioner->model);
-    captioner->model = NULL;
-}
-
-/* Read the model if no call before did. After a failure the next call tries again. */
-static enum ica_status prepare(struct network_captioner *captioner, struct ica_error *err)
-{
-    if (captioner->model) {
-        return ICA_OK;
-    }
-    ica_log(ICA_LOG_INFO, captioner->ops.name, "reading %s", captioner->config.folder);
-    captioner->model = calloc(1, captioner->architecture->size);
-    if (!captioner->model) {
-        return ica_error_nomem(err, "the captioning model");
-    }
-    *captioner->model =
-        (struct ica_captioning_model){&captioner->config, captioner->config.model->caption};
-    enum ica_status status = captioner->architecture->open(captioner->model, err);
-    if (status) {
-        close_model(captioner);
-    }
-    return status;
-}
-
-static enum ica_status write_captions(struct network_captioner *captioner, size_t n,
-                                      const struct ica_pixels pictures[], size_t n_beams,
-                                      const struct ica_monitor *monitor, struct ica_caption out[],
-                                      struct ica_error *err)
-{
-    const struct ica_caption_decoder *shape = &captioner->model->shape;
-    const struct ica_generation_options options = {
-        .n_beams = n_beams,
-        .max_length = shape->max_length,
-        .begin = shape->begin,
-        .has_first = shape->has_first,
-        .first = shape->first,
-        .end = shape->end,
-        .no_repeat = shape->no_repeat,
-    };
-    struct ica_captioning_model *model = captioner->model;
-    struct ica_token_row rows[ICA_MAX_CAPTIONER_PICTURES];
-    struct ica_token_model *words = NULL;
-    enum ica_status status =
-        captioner->architecture->look(model, n, pictures, n_beams, monitor, &words, err);
-    if (!status) {
-        status = ica_generate(words, &options, n, rows, err);
-    }
-    captioner->architecture->forget(model);
-    for (size_t i = 0; i < n && !status; i++) {
-        out[i].tokens = rows[i];
-        status = captioner->architecture->read(model, &rows[i], out[i].text, err);
-    }
-    return status;
-}
-
 static enum ica_status caption(struct ica_captioner *self, size_t n,
-                               const struct ica_pixels pictures[], size_t n_beams,
+                               const struct ica_pixels pictures[],
                                const struct ica_monitor *monitor, struct ica_caption out[],
                                struct ica_error *err)
 {
@@ -120,9 +58,12 @@ static enum ica_status caption(struct ica_captioner *self, size_t n,
     if (status) {
         return status;
     }
-    status = prepare(captioner, err);
+    if (!captioner->model) { /* after a failure the next call tries again */
+        ica_log(ICA_LOG_INFO, ICA_CAPTIONER_ARCHITECTURE, "reading %s", captioner->config.folder);
+        status = ica_smolvlm_open(&captioner->model, &captioner->config, err);
+    }
     if (!status) {
-        status = write_captions(captioner, n, pictures, n_beams, monitor, out, err);
+        status = ica_smolvlm_caption(captioner->model, n, pictures, monitor, out, err);
     }
     release(captioner);
     /* The engine does not know which of the program's models it computes. */
@@ -134,38 +75,26 @@ static enum ica_status caption(struct ica_captioner *self, size_t n,
 static void destroy(struct ica_captioner *self)
 {
     struct network_captioner *captioner = (struct network_captioner *)self;
-    close_model(captioner);
+    ica_smolvlm_close(captioner->model);
     (void)pthread_cond_destroy(&captioner->available);
     (void)pthread_mutex_destroy(&captioner->mutex);
     free(captioner);
-}
-
-static const struct ica_captioning_ops *find_architecture(const struct ica_model *model)
-{
-    static const struct ica_captioning_ops *const all[] = {&ica_blip_model, &ica_florence_model,
-                                                           &ica_smolvlm_model};
-    for (size_t i = 0; i < sizeof all / sizeof *all; i++) {
-        if (strcmp(all[i]->architecture, model->caption.architecture) == 0 &&
-            all[i]->takes_floats == model->input.is_float) {
-            return all[i];
-        }
-    }
-    return NULL;
 }
 
 enum ica_status ica_network_captioner_open(struct ica_captioner **out,
                                            const struct ica_captioner_config *config,
                                            struct ica_error *err)
 {
+    static const struct ica_captioner_ops ops = {.caption = caption, .destroy = destroy};
     const struct ica_model *model = config->model;
-    const struct ica_captioning_ops *architecture = find_architecture(model);
     *out = NULL;
     if (config->n_threads == 0 || config->max_pictures == 0 ||
         config->max_pictures > ICA_MAX_CAPTIONER_PICTURES) {
         return ica_error_set(err, ICA_EINVALID, "A captioning model takes 1 to %d images.",
                              ICA_MAX_CAPTIONER_PICTURES);
     }
-    if (!architecture) {
+    if (strcmp(model->caption.architecture, ICA_CAPTIONER_ARCHITECTURE) != 0 ||
+        !model->input.is_float) {
         return ica_error_set(err, ICA_EINVALID,
                              "%s is not a supported captioning model: its architecture is \"%s\" "
                              "with \"input_type\" %s.",
@@ -176,14 +105,8 @@ enum ica_status ica_network_captioner_open(struct ica_captioner **out,
     if (!captioner) {
         return ica_error_nomem(err, "the captioning model");
     }
-    captioner->architecture = architecture;
-    captioner->ops = (struct ica_captioner_ops){
-        .name = architecture->architecture,
-        .caption = caption,
-        .destroy = destroy,
-    };
     captioner->base = (struct ica_captioner){
-        .ops = &captioner->ops,
+        .ops = &ops,
         .crop = model->crop,
         .max_pictures = config->max_pictures,
     };

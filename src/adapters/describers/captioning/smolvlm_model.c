@@ -5,15 +5,16 @@
  * Pictures are encoded and their prompts prefilled one at a time, with all threads, so progress and
  * cancellation wait for one picture at most. The captions of a batch are then decoded together.
  * The prefill leaves out the prompt's last token, which is the input of the first decoding step. */
+#include "adapters/describers/captioning/smolvlm_model.h"
+
 #include <stdlib.h>
 #include <string.h>
 
-#include "adapters/describers/captioning/captioning_model.h"
-#include "adapters/describers/captioning/text_decoder.h"
+#include "adapters/describers/captioning/kv_cache.h"
+#include "base/file_io.h"
 #include "base/memory.h"
 #include "base/scratch.h"
-#include "domain/caption/caption_decoder.h"
-#include "ports/tokenizer.h"
+#include "domain/stages.h"
 
 #define MAX_LENGTH 20 /* tokens: enough for the first sentence, after which the model goes on */
 
@@ -88,37 +89,64 @@ struct text_run {
     float *image_embeds;
     int64_t *positions;
     float *mask;
-    struct ica_kv_cache *past;
-    float *fresh;
+    struct ica_kv_cache past;
+    float *fresh; /* the keys and values of the `n` tokens */
     float *logits;
+    struct ica_scratch arrays;
 };
 
-struct smolvlm_model {
-    struct ica_captioning_model base;
+struct ica_smolvlm {
+    const struct ica_captioner_config *config;
+    const struct ica_caption_decoder *shape;
     struct ica_network *vision;
     struct ica_network *language;
     struct ica_tokenizer *tokenizer;
     struct smolvlm_prompt prompt;
     struct text_run prefill;
-    struct ica_scratch arrays;   /* those of `prefill` */
-    struct ica_kv_cache no_past; /* one masked slot, as the graph needs at least one */
-    /* Valid from encode_batch() to clear_batch() */
-    struct ica_text_decoder decoder;
-    float *no_image; /* image_embeds of a decoding step: zeros */
 };
 
-static enum ica_status run_text(const struct smolvlm_model *model, const struct text_run *run,
+/* The captions that are decoded together. */
+struct batch {
+    struct ica_token_model base;
+    const struct ica_smolvlm *model;
+    const struct ica_monitor *monitor;
+    struct text_run run; /* one token per caption */
+};
+
+/* All tensors are zero. Clear `run` even after a failure. */
+static enum ica_status text_run_init(struct text_run *run, const struct ica_caption_decoder *shape,
+                                     size_t n_rows, size_t n, size_t n_past, struct ica_error *err)
+{
+    size_t fresh_per_token = 2 * shape->n_layers * shape->n_heads * shape->head_size;
+    *run = (struct text_run){.n = n};
+    run->ids = ica_scratch_array(&run->arrays, n_rows * n, sizeof(int64_t));
+    run->image_embeds = ica_scratch_array(&run->arrays, n_rows * n, shape->width * sizeof(float));
+    run->positions = ica_scratch_array(&run->arrays, n, sizeof(int64_t));
+    run->mask = ica_scratch_array(&run->arrays, n, (n_past + n) * sizeof(float));
+    run->fresh = ica_scratch_array(&run->arrays, n_rows * n, fresh_per_token * sizeof(float));
+    run->logits = ica_scratch_array(&run->arrays, n_rows, shape->n_tokens * sizeof(float));
+    return run->arrays.failed ? ica_error_nomem(err, "the captions")
+                              : ica_kv_cache_init(&run->past, shape, n_rows, n_past, err);
+}
+
+static void text_run_clear(struct text_run *run)
+{
+    ica_kv_cache_clear(&run->past);
+    ica_scratch_clear(&run->arrays);
+}
+
+static enum ica_status run_text(const struct ica_smolvlm *model, const struct text_run *run,
                                 struct ica_error *err)
 {
-    const struct ica_caption_decoder *shape = &model->base.shape;
-    size_t n_rows = run->past->n_rows;
+    const struct ica_caption_decoder *shape = model->shape;
+    size_t n_rows = run->past.n_rows;
     size_t n = run->n;
     const struct ica_tensor inputs[] = {
         {"ids", ICA_ELEMENT_I64, 2, {n_rows, n}, run->ids},
         {"image_embeds", ICA_ELEMENT_F32, 3, {n_rows, n, shape->width}, run->image_embeds},
         {"positions", ICA_ELEMENT_I64, 1, {n}, run->positions},
-        {"mask", ICA_ELEMENT_F32, 2, {n, run->past->n_slots + n}, run->mask},
-        ica_kv_cache_tensor(run->past, "past"),
+        {"mask", ICA_ELEMENT_F32, 2, {n, run->past.n_slots + n}, run->mask},
+        ica_kv_cache_tensor(&run->past, "past"),
     };
     const struct ica_tensor outputs[] = {
         {"logits", ICA_ELEMENT_F32, 2, {n_rows, shape->n_tokens}, run->logits},
@@ -131,164 +159,227 @@ static enum ica_status run_text(const struct smolvlm_model *model, const struct 
     return ica_network_run(model->language, ICA_ARRAY_LEN(inputs), inputs, 2, outputs, err);
 }
 
-static enum ica_status forward(void *context, struct ica_text_decoder *decoder,
+enum ica_status ica_captioning_report(const struct ica_monitor *monitor, size_t n_done, size_t n,
+                                      struct ica_error *err)
+{
+    return ica_monitor_step(monitor, ICA_STAGE_DESCRIBING, n_done, n)
+               ? ICA_OK
+               : ica_error_set(err, ICA_ECANCELLED, "Captioning was cancelled.");
+}
+
+/* Put the picture's embeddings into the prompt. */
+static enum ica_status encode_picture(const struct ica_smolvlm *model,
+                                      const struct ica_pixels *picture, struct ica_error *err)
+{
+    const struct ica_caption_decoder *shape = model->shape;
+    const struct ica_model_input *input = &model->config->model->input;
+    size_t side = picture->width;
+    float *values = ica_array_new(side * side * ICA_PIXELS_RGB, sizeof *values);
+    if (!values) {
+        return ica_error_nomem(err, "an image");
+    }
+    struct ica_tensor pixels = {
+        input->name, ICA_ELEMENT_F32, 4, {1, side, side, ICA_PIXELS_RGB}, values};
+    if (input->layout == ICA_LAYOUT_NCHW) {
+        pixels.shape[1] = ICA_PIXELS_RGB;
+        pixels.shape[3] = side;
+    }
+    float *place = model->prefill.image_embeds + model->prompt.image_start * shape->width;
+    const struct ica_tensor embeds = {
+        "image_embeds", ICA_ELEMENT_F32, 3, {1, shape->n_patches, shape->width}, place};
+    ica_model_pixels_write(input, picture, values);
+    enum ica_status status = ica_network_run(model->vision, 1, &pixels, 1, &embeds, err);
+    free(values);
+    return status;
+}
+
+/* Fill the prompt's slots in the batch's cache for the picture of `row`. */
+static enum ica_status prefill(struct batch *batch, const struct ica_pixels *picture, size_t row,
                                struct ica_error *err)
 {
-    const struct smolvlm_model *model = context;
-    const struct text_run run = {
-        .n = 1,
-        .ids = decoder->tokens,
-        .image_embeds = model->no_image,
-        .positions = &decoder->position,
-        .mask = decoder->mask,
-        .past = &decoder->cache,
-        .fresh = decoder->fresh,
-        .logits = decoder->logits,
-    };
-    return run_text(model, &run, err);
+    const struct text_run *run = &batch->model->prefill;
+    size_t n_rows = batch->run.past.n_rows;
+    enum ica_status status = encode_picture(batch->model, picture, err);
+    status = status ? status : ica_captioning_report(batch->monitor, row, n_rows, err);
+    status = status ? status : run_text(batch->model, run, err);
+    if (status) {
+        return status;
+    }
+    const struct ica_kv_range range = {.first_row = row, .n_rows = 1, .n_slots = run->n};
+    ica_kv_cache_store(&batch->run.past, range, run->fresh);
+    return ica_captioning_report(batch->monitor, row + 1, n_rows, err);
 }
 
-/* Fill the prompt's slots in the cache rows of picture `index`. */
-static enum ica_status prefill(struct smolvlm_model *model, const struct ica_pixels *picture,
-                               size_t index, struct ica_error *err)
+static enum ica_status step(struct ica_token_model *self, size_t position, const uint32_t *tokens,
+                            const float **logits, struct ica_error *err)
 {
-    const struct ica_caption_decoder *shape = &model->base.shape;
-    const struct ica_text_decoder_config *batch = &model->decoder.config;
-    const struct text_run *run = &model->prefill;
-    const struct ica_tensor embeds = {"image_embeds",
-                                      ICA_ELEMENT_F32,
-                                      3,
-                                      {1, shape->n_patches, shape->width},
-                                      run->image_embeds + model->prompt.image_start * shape->width};
-    enum ica_status status =
-        ica_captioning_encode_picture(model->base.config, model->vision, picture, &embeds, err);
-    status = status ? status : ica_captioning_report(batch->monitor, index, batch->n_pictures, err);
-    status = status ? status : run_text(model, run, err);
-    for (size_t beam = 0; beam < batch->n_beams && !status; beam++) {
-        const struct ica_kv_range range = {
-            .first_row = index * batch->n_beams + beam, .n_rows = 1, .n_slots = run->n};
-        ica_kv_cache_store(&model->decoder.cache, range, run->fresh);
+    struct batch *batch = (struct batch *)self;
+    struct text_run *run = &batch->run;
+    size_t n_rows = run->past.n_rows;
+    size_t slot = batch->model->prefill.n + position;
+    for (size_t i = 0; i < n_rows; i++) {
+        run->ids[i] = tokens[i];
+    }
+    run->positions[0] = (int64_t)slot;
+    ica_attention_mask_write(run->mask, run->past.n_slots, slot);
+    enum ica_status status = ica_captioning_report(batch->monitor, n_rows, n_rows, err);
+    status = status ? status : run_text(batch->model, run, err);
+    if (!status) {
+        const struct ica_kv_range range = {.n_rows = n_rows, .first_slot = slot, .n_slots = 1};
+        ica_kv_cache_store(&run->past, range, run->fresh);
+        *logits = run->logits;
     }
     return status;
 }
 
-static enum ica_status encode_batch(struct ica_captioning_model *self, size_t n,
-                                    const struct ica_pixels pictures[], size_t n_beams,
-                                    const struct ica_monitor *monitor, struct ica_token_model **out,
-                                    struct ica_error *err)
+static bool is_special(const struct ica_caption_decoder *shape, uint32_t token)
 {
-    struct smolvlm_model *model = (struct smolvlm_model *)self;
-    const struct ica_text_decoder_config config = {
-        .shape = &model->base.shape,
-        .layout = ICA_KV_FIXED,
-        .n_pictures = n,
-        .n_beams = n_beams,
-        .n_prompt = model->prefill.n,
-        .monitor = monitor,
-        .forward = forward,
-        .context = model,
-    };
-    *out = &model->decoder.base;
-    model->no_image = ica_array_new(n * n_beams, config.shape->width * sizeof(float));
-    enum ica_status status = model->no_image ? ica_text_decoder_init(&model->decoder, &config, err)
-                                             : ica_error_nomem(err, "the captions");
-    status = status ? status : ica_captioning_report(monitor, 0, n, err);
-    for (size_t i = 0; i < n && !status; i++) {
-        status = prefill(model, &pictures[i], i, err);
-        status = status ? status : ica_captioning_report(monitor, i + 1, n, err);
+    size_t i = 0;
+    while (i < shape->n_special && shape->special[i] != token) {
+        i++;
     }
-    return status;
+    return i < shape->n_special || token == shape->end;
 }
 
-static void clear_batch(struct ica_captioning_model *self)
+/* The first token is the prompt's, and so is no part of the text. */
+static enum ica_status write_text(const struct ica_smolvlm *model, struct ica_caption *caption,
+                                  struct ica_error *err)
 {
-    struct smolvlm_model *model = (struct smolvlm_model *)self;
-    ica_text_decoder_clear(&model->decoder);
-    free(model->no_image);
-    model->no_image = NULL;
-}
-
-static enum ica_status read_text(struct ica_captioning_model *self,
-                                 const struct ica_token_row *tokens, char text[ICA_MAX_CAPTION],
-                                 struct ica_error *err)
-{
-    const struct smolvlm_model *model = (const struct smolvlm_model *)self;
+    struct ica_token_row words = {0};
+    for (size_t i = 1; i < caption->tokens.n; i++) {
+        if (!is_special(model->shape, caption->tokens.ids[i])) {
+            words.ids[words.n++] = caption->tokens.ids[i];
+        }
+    }
+    char *text = caption->text;
     enum ica_status status =
-        ica_captioning_decode(model->base.config, model->tokenizer, tokens, text, err);
+        ica_tokenizer_decode(model->tokenizer, words.ids, words.n, text, ICA_MAX_CAPTION, err);
     if (!status && text[0] == ' ') { /* between the prompt and the caption */
         memmove(text, text + 1, strlen(text));
     }
     return status;
 }
 
-static void close_model(struct ica_captioning_model *self)
+enum ica_status ica_smolvlm_caption(struct ica_smolvlm *model, size_t n,
+                                    const struct ica_pixels pictures[],
+                                    const struct ica_monitor *monitor, struct ica_caption out[],
+                                    struct ica_error *err)
 {
-    struct smolvlm_model *model = (struct smolvlm_model *)self;
-    clear_batch(self);
-    ica_scratch_clear(&model->arrays);
-    ica_kv_cache_clear(&model->no_past);
-    free(model->prompt.ids);
-    ica_tokenizer_destroy(model->tokenizer);
-    ica_network_destroy(model->language);
-    ica_network_destroy(model->vision);
+    const struct ica_caption_decoder *shape = model->shape;
+    const struct ica_generation_options options = {
+        .max_length = ica_size_min(shape->max_length, MAX_LENGTH),
+        .begin = (uint32_t)model->prompt.ids[model->prefill.n],
+        .end = shape->end,
+    };
+    struct batch batch = {
+        .base = {.step = step, .n_tokens = shape->n_tokens}, .model = model, .monitor = monitor};
+    /* The last token of a caption is never an input. */
+    size_t n_slots = model->prefill.n + options.max_length - 1;
+    struct ica_token_row *rows = ica_array_new(n, sizeof *rows);
+    if (!rows) {
+        return ica_error_nomem(err, "the captions");
+    }
+    enum ica_status status = text_run_init(&batch.run, shape, n, 1, n_slots, err);
+    status = status ? status : ica_captioning_report(monitor, 0, n, err);
+    for (size_t i = 0; i < n && !status; i++) {
+        status = prefill(&batch, &pictures[i], i, err);
+    }
+    status = status ? status : ica_generate(&batch.base, &options, n, rows, err);
+    for (size_t i = 0; i < n && !status; i++) {
+        out[i].tokens = rows[i];
+        status = write_text(model, &out[i], err);
+    }
+    text_run_clear(&batch.run);
+    free(rows);
+    return status;
 }
 
-/* Everything but the image's embeddings is the same for all pictures. */
-static enum ica_status prepare_prefill(struct smolvlm_model *model, struct ica_error *err)
+/* Everything but the image's embeddings is the same for all pictures. The graph needs a past, so it
+ * gets one masked slot. */
+static enum ica_status prepare_prefill(struct ica_smolvlm *model, struct ica_error *err)
 {
-    const struct ica_caption_decoder *shape = &model->base.shape;
-    size_t n = model->prompt.n - 1;
-    size_t fresh_per_token = 2 * shape->n_layers * shape->n_heads * shape->head_size;
     struct text_run *run = &model->prefill;
-    *run = (struct text_run){
-        .n = n,
-        .ids = model->prompt.ids,
-        .image_embeds = ica_scratch_array(&model->arrays, n, shape->width * sizeof(float)),
-        .positions = ica_scratch_array(&model->arrays, n, sizeof(int64_t)),
-        .mask = ica_scratch_array(&model->arrays, n, (1 + n) * sizeof(float)),
-        .past = &model->no_past,
-        .fresh = ica_scratch_array(&model->arrays, n, fresh_per_token * sizeof(float)),
-        .logits = ica_scratch_array(&model->arrays, shape->n_tokens, sizeof(float)),
-    };
-    if (model->arrays.failed) {
-        return ica_error_nomem(err, "the captioning model");
-    }
-    for (size_t i = 0; i < n; i++) {
+    size_t n = model->prompt.n - 1;
+    enum ica_status status = text_run_init(run, model->shape, 1, n, 1, err);
+    for (size_t i = 0; i < n && !status; i++) {
         float *row = run->mask + i * (1 + n);
         row[0] = ICA_MASKED;
         ica_attention_mask_write(row + 1, n, i + 1);
+        run->ids[i] = model->prompt.ids[i];
         run->positions[i] = (int64_t)i;
     }
-    model->base.shape.begin = (uint32_t)model->prompt.ids[n];
-    return ica_kv_cache_init(&model->no_past, shape, ICA_KV_FIXED, 1, 1, err);
+    return status;
 }
 
-static enum ica_status open_model(struct ica_captioning_model *self, struct ica_error *err)
+static enum ica_status open_network(const struct ica_captioner_config *config, const char *name,
+                                    struct ica_network **out, struct ica_error *err)
 {
-    struct smolvlm_model *model = (struct smolvlm_model *)self;
-    const struct ica_captioner_config *config = self->config;
-    const struct ica_network_config vision = {.n_streams = 1};
-    const struct ica_network_config language = {.n_streams = 1, .is_growing = true};
-    self->shape.max_length = ica_size_min(self->shape.max_length, MAX_LENGTH);
-    enum ica_status status = ica_captioning_open_tokenizer(config, &model->tokenizer, err);
-    status =
-        status ? status : smolvlm_prompt_init(&model->prompt, model->tokenizer, &self->shape, err);
-    status = status ? status : prepare_prefill(model, err);
-    status = status ? status
-                    : ica_captioning_open_network(config, config->package->graph, vision,
-                                                  &model->vision, err);
-    return status ? status
-                  : ica_captioning_open_network(config, config->package->text_graph, language,
-                                                &model->language, err);
+    const char *int8_name = ica_captioner_int8_graph(config, name);
+    char *path = ica_file_path(config->folder, name);
+    char *int8_path = int8_name ? ica_file_path(config->folder, int8_name) : NULL;
+    const struct ica_network_config how = {
+        .graph_path = path,
+        .int8_graph_path = int8_path,
+        .cache_dir = config->cache_dir,
+        .package = config->package,
+        .folder = config->folder,
+        .device = config->device,
+        .precision = config->precision,
+        .n_streams = 1,
+        .n_threads = config->n_threads,
+        .is_growing = strcmp(name, config->package->text_graph) == 0,
+    };
+    bool has_paths = path && (int8_path || !int8_name);
+    enum ica_status status = has_paths ? ica_inference_open(config->engine, &how, out, err)
+                                       : ica_error_nomem(err, "the captioning model");
+    free(int8_path);
+    free(path);
+    return status;
 }
 
-const struct ica_captioning_ops ica_smolvlm_model = {
-    .architecture = "smolvlm",
-    .takes_floats = true,
-    .size = sizeof(struct smolvlm_model),
-    .open = open_model,
-    .look = encode_batch,
-    .forget = clear_batch,
-    .read = read_text,
-    .close = close_model,
-};
+static enum ica_status open_tokenizer(const struct ica_captioner_config *config,
+                                      struct ica_tokenizer **out, struct ica_error *err)
+{
+    char *path = ica_file_path(config->folder, config->package->tokenizer);
+    enum ica_status status = path ? config->open_tokenizer(out, path, &config->model->text, err)
+                                  : ica_error_nomem(err, "the tokenizer");
+    free(path);
+    return status;
+}
+
+enum ica_status ica_smolvlm_open(struct ica_smolvlm **out,
+                                 const struct ica_captioner_config *config, struct ica_error *err)
+{
+    const struct ica_model_package *package = config->package;
+    struct ica_smolvlm *model = calloc(1, sizeof *model);
+    *out = NULL;
+    if (!model) {
+        return ica_error_nomem(err, "the captioning model");
+    }
+    model->config = config;
+    model->shape = &config->model->caption;
+    enum ica_status status = open_tokenizer(config, &model->tokenizer, err);
+    status =
+        status ? status : smolvlm_prompt_init(&model->prompt, model->tokenizer, model->shape, err);
+    status = status ? status : prepare_prefill(model, err);
+    status = status ? status : open_network(config, package->graph, &model->vision, err);
+    status = status ? status : open_network(config, package->text_graph, &model->language, err);
+    if (status) {
+        ica_smolvlm_close(model);
+        return status;
+    }
+    *out = model;
+    return ICA_OK;
+}
+
+void ica_smolvlm_close(struct ica_smolvlm *model)
+{
+    if (model) {
+        text_run_clear(&model->prefill);
+        free(model->prompt.ids);
+        ica_tokenizer_destroy(model->tokenizer);
+        ica_network_destroy(model->language);
+        ica_network_destroy(model->vision);
+        free(model);
+    }
+}

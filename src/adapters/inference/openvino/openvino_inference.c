@@ -172,7 +172,7 @@ static size_t list_properties(const struct ica_network_config *config, bool is_c
     }
     if (is_cpu && config->is_growing) {
         /* OpenVINO 2026.4 computes attention wrongly in one piece where the number of keys is open
-         * and at least 8 (seen with AVX2; tests/contract/test_florence.c). */
+         * and at least 8 (seen with AVX2). */
         list[n++] = (ov_property_t){"SNIPPETS_MODE", "DISABLE"};
     }
     if (cache_dir) {

@@ -39,9 +39,6 @@ void ica_manifest_read_input(const struct ica_json_document *manifest,
 
 /* ---- Captioning models: the member "captioner" (manifest_captioner.c) ------------------------ */
 
-/* The legacy manifest of earlier versions of tools/export_blip.py. */
-#define ICA_OLDER_CAPTIONER_MANIFEST "blip.json"
-
 /* Read the member, if it is there, into `model->caption` and the roles of the package's files. */
 void ica_manifest_read_captioner(const struct ica_json_document *manifest, struct ica_model *model,
                                  struct ica_model_package *package);
@@ -49,9 +46,6 @@ void ica_manifest_read_captioner(const struct ica_json_document *manifest, struc
 /* Add "captioner" to `root`. Returns non-zero if out of memory. */
 int ica_manifest_put_captioner(json_t *root, const struct ica_model *model,
                                const struct ica_model_package *package);
-
-/* Upgrade a legacy captioner manifest; others are unchanged. Returns non-zero if out of memory. */
-int ica_manifest_renew_captioner(json_t *root);
 
 /* ---- Enum names (manifest_words.c) ---- */
 

@@ -14,9 +14,6 @@
 #include "base/text.h"
 #include "ports/checkpoint.h"
 
-/* The folders among the program's weights that have a manifest of their own. */
-static const char *const bundled[] = {"blip", ICA_SIGLIP_MODEL};
-
 /* The catalogue while it is read. */
 struct reading {
     struct ica_model_catalogue *catalogue;
@@ -253,14 +250,11 @@ static struct ica_catalogue_entry *take_place(const struct reading *reading, con
  * of the program. */
 static char *find_manifest(const char *folder)
 {
-    static const char *const names[] = {ICA_STORE_MANIFEST, ICA_OLDER_CAPTIONER_MANIFEST};
-    for (size_t i = 0; i < sizeof names / sizeof *names; i++) {
-        char *path = ica_file_path(folder, names[i]);
-        if (path && access(path, F_OK) == 0) {
-            return path;
-        }
-        free(path);
+    char *path = ica_file_path(folder, ICA_STORE_MANIFEST);
+    if (path && access(path, F_OK) == 0) {
+        return path;
     }
+    free(path);
     return NULL;
 }
 
@@ -351,8 +345,8 @@ enum ica_status ica_manifest_catalogue_open(struct ica_model_catalogue **out,
         .err = err,
     };
     enum ica_status status = read_all_built_in(&reading);
-    for (size_t i = 0; i < sizeof bundled / sizeof *bundled && !status; i++) {
-        status = read_folder(&reading, weights_dir, bundled[i]);
+    if (!status) {
+        status = read_folder(&reading, weights_dir, ICA_SIGLIP_MODEL);
     }
     if (!status) {
         status = read_store(&reading);

@@ -13,8 +13,8 @@
 
 /* Read the built-in manifests in `manifests_dir` and the user's in `store_dir` (which may be NULL
  * or missing), sorted by name; the user's override built-in ones. The files of a built-in model are
- * taken from `store_dir`/NAME if all are there, else from `weights_dir`/NAME, where BLIP and SigLIP
- * may have their own manifests. An invalid manifest beside its files only sets its entry's problem.
+ * taken from `store_dir`/NAME if all are there, else from `weights_dir`/NAME, where SigLIP
+ * may have its own manifest. An invalid manifest beside its files only sets its entry's problem.
  * Fails with ICA_ENOTFOUND (no built-in manifests), ICA_EINVALID (a built-in one is invalid: the
  * message names file and member), ICA_ETOOLARGE (too many manifests) or ICA_ENOMEM. */
 enum ica_status ica_manifest_catalogue_open(struct ica_model_catalogue **out,

@@ -262,11 +262,6 @@ static void read_package(const struct ica_json_document *manifest, struct ica_mo
                package->text_graph, false);
     check_role(manifest, package, is_captioner ? "captioner.vocabulary" : "text.tokenizer",
                package->tokenizer, false);
-    const struct ica_question_graphs *question = &package->question;
-    bool is_asked = question->encoder[0] || question->embedding[0];
-    check_role(manifest, package, "captioner.encoder", question->encoder, is_asked);
-    check_role(manifest, package, "captioner.embedding", question->embedding, is_asked);
-    check_role(manifest, package, "captioner.memory", question->memory, false);
 }
 
 /* A checkpoint has no graphs until it is pulled; the other members are only for lists. */
@@ -327,8 +322,7 @@ enum ica_status ica_manifest_read(const char *path, struct ica_model *model,
     }
     const struct ica_json_document manifest = {
         .path = path, .root = root, .err = err, .status = &status};
-    status = ica_manifest_renew_captioner(root) ? ica_error_nomem(err, "a manifest")
-                                                : ica_member_format(&manifest, ICA_MANIFEST_FORMAT);
+    status = ica_member_format(&manifest, ICA_MANIFEST_FORMAT);
     if (!status) {
         read_whole(&manifest, model, package);
     }

@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Extracts a subgraph. ONNX nodes are topologically sorted, so one backward pass finds all that are
- * needed. If only one branch of a conditional node is wanted, it replaces that node, and may read
- * any earlier value. */
+ * needed. */
 #include "adapters/model_formats/onnx/onnx_graph.h"
 
 #include <search.h>
@@ -23,7 +22,7 @@ enum {
     GRAPH_QUANTIZATION = 14,
     GRAPH_SPARSE = 15
 };
-enum { ATTRIBUTE_NAME = 1, ATTRIBUTE_GRAPH = 6, ATTRIBUTE_GRAPHS = 11 };
+enum { ATTRIBUTE_GRAPH = 6, ATTRIBUTE_GRAPHS = 11 };
 enum { VALUE_NAME = 1, TENSOR_NAME = 8, SPARSE_VALUES = 1 };
 
 struct item {
@@ -32,7 +31,7 @@ struct item {
 };
 
 struct cut {
-    const struct ica_graph_part *part;
+    const char *output;
     struct item *items; /* the graph's fields */
     size_t n_items;
     size_t capacity;
@@ -146,15 +145,6 @@ static enum ica_status choose_nodes(struct cut *cut)
     return status;
 }
 
-static bool is_wanted(const struct cut *cut, struct ica_onnx_span output)
-{
-    size_t i = 0;
-    while (i < cut->part->n_outputs && !ica_onnx_is_called(output, cut->part->outputs[i])) {
-        i++;
-    }
-    return i < cut->part->n_outputs;
-}
-
 /* Intermediate shapes and quantization annotations are only hints, so they are dropped. */
 static void choose_others(struct cut *cut)
 {
@@ -175,7 +165,7 @@ static void choose_others(struct cut *cut)
             item->is_kept = is_needed(cut, ica_onnx_find(content, VALUE_NAME));
             break;
         case GRAPH_OUTPUT:
-            item->is_kept = is_wanted(cut, ica_onnx_find(content, VALUE_NAME));
+            item->is_kept = ica_onnx_is_called(ica_onnx_find(content, VALUE_NAME), cut->output);
             break;
         case GRAPH_SHAPE:
         case GRAPH_QUANTIZATION:
@@ -188,19 +178,6 @@ static void choose_others(struct cut *cut)
     }
 }
 
-/* The branch of that name, if the node has one; else empty. */
-static struct ica_onnx_span find_branch(struct ica_onnx_span node, const char *name)
-{
-    struct ica_onnx_field field;
-    while (node.at < node.end && ica_onnx_read_field(&node, &field)) {
-        if (field.number == ICA_ONNX_NODE_ATTRIBUTE &&
-            ica_onnx_is_called(ica_onnx_find(field.content, ATTRIBUTE_NAME), name)) {
-            return ica_onnx_find(field.content, ATTRIBUTE_GRAPH);
-        }
-    }
-    return (struct ica_onnx_span){0};
-}
-
 static enum ica_status add_item(struct cut *cut, const struct ica_onnx_field *field)
 {
     if (!ICA_RESERVE(cut->items, cut->capacity, cut->n_items + 1)) {
@@ -210,9 +187,7 @@ static enum ica_status add_item(struct cut *cut, const struct ica_onnx_field *fi
     return ICA_OK;
 }
 
-/* List the graph's fields. A node that has the branch named `branch` (NULL: none) is replaced by
- * that branch's fields, including its outputs. */
-static enum ica_status list_items(struct cut *cut, struct ica_onnx_span graph, const char *branch)
+static enum ica_status list_items(struct cut *cut, struct ica_onnx_span graph)
 {
     enum ica_status status = ICA_OK;
     struct ica_onnx_field field;
@@ -220,15 +195,7 @@ static enum ica_status list_items(struct cut *cut, struct ica_onnx_span graph, c
         if (!ica_onnx_read_field(&graph, &field)) {
             return damaged(cut->err);
         }
-        struct ica_onnx_span inner = {0};
-        if (branch && field.number == ICA_ONNX_GRAPH_NODE) {
-            inner = find_branch(field.content, branch);
-        }
-        if (inner.at < inner.end) {
-            status = list_items(cut, inner, NULL);
-        } else if (!branch || field.number != GRAPH_OUTPUT) {
-            status = add_item(cut, &field);
-        }
+        status = add_item(cut, &field);
     }
     return status;
 }
@@ -247,10 +214,8 @@ static enum ica_status need_output(struct cut *cut, const char *name)
 
 static enum ica_status choose(struct cut *cut, struct ica_onnx_span graph)
 {
-    enum ica_status status = list_items(cut, graph, cut->part->branch);
-    for (size_t i = 0; i < cut->part->n_outputs && !status; i++) {
-        status = need_output(cut, cut->part->outputs[i]);
-    }
+    enum ica_status status = list_items(cut, graph);
+    status = status ? status : need_output(cut, cut->output);
     status = status ? status : choose_nodes(cut);
     if (!status) {
         choose_others(cut);
@@ -271,11 +236,8 @@ static enum ica_status append_graph(const struct cut *cut, struct ica_buffer *ou
     enum ica_status status = ICA_OK;
     struct ica_buffer graph = {.max_bytes = out->max_bytes};
     for (size_t i = 0; i < cut->n_items && !status; i++) {
-        const struct ica_onnx_field *field = &cut->items[i].field;
         if (cut->items[i].is_kept) {
-            status = cut->part->is_widened && field->number == ICA_ONNX_GRAPH_NODE
-                         ? ica_onnx_widen(field, &graph, cut->err)
-                         : append(&graph, field->whole, cut->err);
+            status = append(&graph, cut->items[i].field.whole, cut->err);
         }
     }
     status =
@@ -284,10 +246,10 @@ static enum ica_status append_graph(const struct cut *cut, struct ica_buffer *ou
     return status;
 }
 
-enum ica_status ica_onnx_cut(const struct ica_buffer *whole, const struct ica_graph_part *part,
+enum ica_status ica_onnx_cut(const struct ica_buffer *whole, const char *output,
                              struct ica_buffer *out, struct ica_error *err)
 {
-    struct cut cut = {.part = part, .err = err};
+    struct cut cut = {.output = output, .err = err};
     struct ica_onnx_span rest = {whole->data,
                                  whole->size ? whole->data + whole->size : whole->data};
     struct ica_onnx_field field;

@@ -41,24 +41,13 @@ enum ica_status ica_onnx_scan(FILE *file, uint64_t size, struct ica_onnx_summary
 
 /* ---- Subgraphs (onnx_cut.c) ---- */
 
-/* Extracts the subgraph that computes given outputs from an ONNX file with several towers. Works on
+/* Extracts the subgraph that computes one output from an ONNX file with several towers. Works on
  * the protobuf wire format; tensors are copied unchanged. */
 
-/* Append to `out` the model in `whole` without the nodes, weights, inputs and outputs that the
- * outputs of `part` do not need. ICA_EMODEL (damaged, or there is no such output), ICA_ETOOLARGE
+/* Append to `out` the model in `whole` without the nodes, weights, inputs and outputs that
+ * `output` does not need. ICA_EMODEL (damaged, or there is no such output), ICA_ETOOLARGE
  * (nested too deep), ICA_ENOMEM. */
-enum ica_status ica_onnx_cut(const struct ica_buffer *whole, const struct ica_graph_part *part,
+enum ica_status ica_onnx_cut(const struct ica_buffer *whole, const char *output,
                              struct ica_buffer *out, struct ica_error *err) ICA_MUST_CHECK;
-
-/* ---- Weight-only quantization (onnx_widen.c) ---- */
-
-/* Converts the result of onnxruntime's quantize_dynamic() to weight-only quantization. OpenVINO
- * lacks that 8-bit by 8-bit matrix product: it expands the weights to floats, four times as large,
- * and holds two copies. If only the weights are 8-bit, it leaves them compressed. */
-
-/* Append the graph's field `node`, or the nodes that take its place. All nodes of a graph are to be
- * treated alike. ICA_EMODEL (damaged), ICA_ETOOLARGE, ICA_ENOMEM. */
-enum ica_status ica_onnx_widen(const struct ica_onnx_field *node, struct ica_buffer *out,
-                               struct ica_error *err) ICA_MUST_CHECK;
 
 #endif

@@ -150,15 +150,14 @@ static enum ica_status list(struct ica_graph_reader *self, const char *path,
         "%.200s is not a supported model file: its name must end in .onnx or .xml.", path);
 }
 
-static enum ica_status cut(struct ica_graph_reader *self, const char *path,
-                           const struct ica_graph_part *part, const char *out,
-                           struct ica_error *err)
+static enum ica_status cut(struct ica_graph_reader *self, const char *path, const char *output,
+                           const char *out, struct ica_error *err)
 {
     struct ica_buffer whole = {.max_bytes = MAX_CUT_BYTES};
     struct ica_buffer kept = {.max_bytes = MAX_CUT_BYTES};
     (void)self;
     enum ica_status status = ica_file_read(path, &whole, err);
-    status = status ? status : ica_onnx_cut(&whole, part, &kept, err);
+    status = status ? status : ica_onnx_cut(&whole, output, &kept, err);
     status = status ? ica_error_prefix(err, status, "%.200s: ", path) : ICA_OK;
     ica_buffer_clear(&whole);
     if (!status) {

@@ -111,7 +111,7 @@ void ica_smolvlm_text(struct ica_graph_builder *graph, struct ica_model *model)
                                                     ICA_SHAPE(ICA_ANY_SIDE, width));
     int64_t n_tokens = table.shape[0];
     ica_checkpoint_require(checkpoint,
-                           image_token < n_tokens && n_tokens >= 2 * ICA_MAX_BEAMS &&
+                           image_token < n_tokens && n_tokens >= ICA_MIN_CAPTION_VOCABULARY &&
                                n_tokens <= ICA_MAX_CAPTION_VOCABULARY,
                            "the vocabulary must have 16 to 262144 tokens, \"image_token_id\" among "
                            "them");
