@@ -2,7 +2,6 @@
 /* Downloads from the Hugging Face hub, against a local mock and a cache in a temporary folder. */
 #include "support/cmocka_all.h"
 
-#include <curl/curlver.h>
 #include <ftw.h>
 #include <stdatomic.h>
 #include <stdio.h>
@@ -347,12 +346,10 @@ static void test_busy_hub_is_retried(void **state)
     it->retry_after_s = 3600; /* too long to wait for */
     assert_int_equal(describe(it, "large"), ICA_EUNAVAILABLE);
     assert_int_equal(test_http_server_count(it->hub), 10);
-    if (CURL_AT_LEAST_VERSION(7, 84, 0)) {
-        it->sends_rate_limit = true;
-        it->busy_status = 429;
-        assert_int_equal(describe(it, "large"), ICA_EUNAVAILABLE);
-        assert_int_equal(test_http_server_count(it->hub), 11);
-    }
+    it->sends_rate_limit = true;
+    it->busy_status = 429;
+    assert_int_equal(describe(it, "large"), ICA_EUNAVAILABLE);
+    assert_int_equal(test_http_server_count(it->hub), 11);
     it->retry_after_s = 0;
     it->busy_status = 502;
     it->n_busy = 1;

@@ -11,7 +11,7 @@
 #include "http/server/listener.h"
 #include "program/database.h"
 #include "program/doctor/checks.h"
-#include "support/curl/defaults.h"
+#include "support/curl/call.h"
 
 /* ---- Processors and memory ------------------------------------------------------------------- */
 

@@ -19,28 +19,29 @@
 #include "base/log.h"
 #include "base/memory.h"
 #include "base/text.h"
+#include "base/trace.h"
 #include "domain/stages.h"
+#include "support/curl/client.h"
 #include "support/curl/retry.h"
 
 #define MAX_ANSWER_BYTES   ((size_t)1 << 20)
 #define MAX_BODY_BYTES     ((size_t)64 << 20)
 #define MAX_PICTURE_BYTES  ((size_t)4 << 20)
 #define MAX_QUESTION_BYTES ((size_t)32 << 10)
+#define CONNECT_TIMEOUT_S  10
 #define MAX_MEMBERS_TRIED  16
 #define WORK_MS            40 /* a cancellation is noticed within this and one picture */
 #define MAX_SAME_FAILURES  3
 #define MAX_LOADING_STEPS  3 /* of the waits that grow: a server that loads is asked often */
 
-enum slot_state { SLOT_FREE, SLOT_WAITING, SLOT_ASKING };
-
 struct slot {
-    enum slot_state state;
+    bool is_busy;
     size_t cluster;
-    size_t n_attempts; /* requests that have failed */
-    size_t n_loading;  /* requests that came before the server had its model */
-    double not_before_s;
-    enum ica_chat_dialect dialect; /* that the body is written in */
-    struct ica_http_call call;
+    struct ica_retries after_failure;
+    struct ica_retries while_loading; /* before the server has its model */
+    enum ica_chat_dialect dialect;    /* that the body is written in */
+    struct ica_buffer body;
+    struct ica_call call;
 };
 
 struct run {
@@ -48,12 +49,11 @@ struct run {
     const struct ica_describe_request *request;
     const struct ica_monitor *monitor;
     struct ica_description *out;
-    struct ica_http_client *client;
+    struct ica_client client;
     struct slot slots[ICA_MAX_OPENAI_PARALLEL];
     size_t n_begun; /* clusters that a slot was given */
     size_t n_done;
     size_t n_requests;
-    double not_before_s;    /* the server has asked all to wait */
     double loading_since_s; /* 0: it has not said that it loads its model */
     bool is_awake;          /* it has answered as one that has its model */
     enum ica_chat_dialect dialect;
@@ -92,7 +92,8 @@ static void set_note(char note[ICA_MAX_NOTE], const char *text)
 
 static void end_cluster(struct run *run, struct slot *slot)
 {
-    slot->state = SLOT_FREE;
+    ica_client_cancel(&run->client, &slot->call);
+    slot->is_busy = false;
     run->n_done++;
 }
 
@@ -113,11 +114,6 @@ static void stop(struct run *run, const char *note)
         set_note(run->out[run->n_begun].note, note);
         run->n_done++;
     }
-    for (size_t i = 0; i < run->settings->config.n_parallel; i++) {
-        if (run->slots[i].state == SLOT_WAITING) {
-            end_with_note(run, &run->slots[i], note);
-        }
-    }
 }
 
 /* The same, and do not wait for those under way. */
@@ -125,12 +121,30 @@ static void stop_at_once(struct run *run, const char *note)
 {
     stop(run, note);
     for (size_t i = 0; i < run->settings->config.n_parallel; i++) {
-        struct slot *slot = &run->slots[i];
-        if (slot->state == SLOT_ASKING) {
-            ica_http_client_cancel(run->client, &slot->call);
-            end_with_note(run, slot, note);
+        if (run->slots[i].is_busy) {
+            end_with_note(run, &run->slots[i], note);
         }
     }
+}
+
+/* Count the request that the slot has just queued, or withdraw it if the budget is spent. */
+static void charge_budget(struct run *run, struct slot *slot)
+{
+    if (run->n_requests >= run->settings->config.budget) {
+        char note[ICA_MAX_NOTE];
+        (void)snprintf(note, sizeof note,
+                       "The limit of %zu request%s to the captioning server was reached.",
+                       run->n_requests, ica_plural(run->n_requests));
+        stop(run, note);
+        end_with_note(run, slot, note);
+        return;
+    }
+    run->n_requests++;
+}
+
+static uint32_t timeout_ms(const struct run *run)
+{
+    return run->is_awake ? run->settings->config.timeout_ms : patience_ms(run);
 }
 
 /* ---- What is asked -----------------------------------------------------------------------------
@@ -200,7 +214,7 @@ static enum ica_status get_pictures(struct run *run, const struct ica_cluster *c
         if (i >= n_shown && (enough || is_representative(cluster, row))) {
             continue;
         }
-        ica_http_client_work(run->client, 0); /* those under way go on meanwhile */
+        ica_client_work(&run->client, 0); /* those under way go on meanwhile */
         status = check(run, err);
         if (!status) {
             status = add_picture(run, pictures, row, err);
@@ -214,7 +228,7 @@ static enum ica_status write_body(const struct run *run, const struct pictures *
 {
     struct ica_buffer question = {.max_bytes = MAX_QUESTION_BYTES};
     slot->dialect = run->dialect;
-    ica_buffer_clear(&slot->call.body);
+    ica_buffer_clear(&slot->body);
     enum ica_status status = ica_chat_prompt(run->settings->config.prompt, run->request->language,
                                              pictures->n, &question, err);
     if (!status) {
@@ -225,21 +239,52 @@ static enum ica_status write_body(const struct run *run, const struct pictures *
             .pictures = pictures->files,
             .n_pictures = pictures->n,
         };
-        status = ica_chat_request_write(&request, &slot->call.body, err);
+        status = ica_chat_request_write(&request, &slot->body, err);
     }
     ica_buffer_clear(&question);
     return status;
 }
 
+static void start_call(struct run *run, struct slot *slot)
+{
+    const struct ica_openai_config *config = &run->settings->config;
+    struct ica_call *call = &slot->call;
+    ica_call_clear(call);
+    call->request = (struct ica_call_request){
+        .url = config->url,
+        .body = slot->body.data,
+        .body_size = slot->body.size,
+        .timeout_ms = timeout_ms(run),
+        .connect_s = CONNECT_TIMEOUT_S,
+        .max_answer_bytes = MAX_ANSWER_BYTES,
+        .is_direct = ica_url_is_near(config->url),
+    };
+    ica_call_add_header(call, "Content-Type: application/json");
+    ica_call_add_header(call, "Accept: application/json");
+    ica_call_add_header(call, "Expect:"); /* do not ask whether the body is welcome */
+    if (*config->key) {
+        ica_call_add_header(call, "Authorization: Bearer %s", config->key);
+    }
+    if (ica_trace_current()) { /* Tell the server for which request it works. */
+        char parent[ICA_TRACEPARENT_SIZE];
+        ica_trace_header(ica_trace_current(), parent);
+        ica_call_add_header(call, "traceparent: %s", parent);
+    }
+    ica_client_start(&run->client, call);
+    charge_budget(run, slot);
+}
+
 /* Make the request of the slot's cluster; without a picture there is none. */
-static enum ica_status prepare(struct run *run, struct slot *slot, struct ica_error *err)
+static enum ica_status ask(struct run *run, struct slot *slot, struct ica_error *err)
 {
     struct pictures pictures = {.n = 0};
     const struct ica_cluster *cluster = &run->request->clustering->clusters[slot->cluster];
     enum ica_status status = get_pictures(run, cluster, &pictures, err);
     if (!status && pictures.n > 0) {
         status = write_body(run, &pictures, slot, err);
-        slot->state = SLOT_WAITING;
+        if (!status) {
+            start_call(run, slot);
+        }
     } else if (!status) {
         char note[ICA_MAX_ERROR_TEXT + 80];
         (void)snprintf(note, sizeof note, "Cannot reload any image of this group: %s",
@@ -268,17 +313,15 @@ static void end_failed(struct run *run, struct slot *slot,
     }
 }
 
-/* Ask again after a wait that grows with `step`. */
-static void postpone(struct run *run, struct slot *slot, size_t step)
+/* Whether `retries` allow the request to be sent again. */
+static bool ask_again(struct run *run, struct slot *slot, struct ica_retries *retries)
 {
-    double retry_after_s = slot->call.retry_after_s;
-    double wait_s = ica_retry_delay_s(run->settings->config.first_wait_ms / 1e3, step,
-                                      slot->cluster, retry_after_s);
-    ica_log(ICA_LOG_INFO, "openai", "Retrying group %zu in %.1f s.", slot->cluster, wait_s);
-    slot->state = SLOT_WAITING;
-    slot->not_before_s = now_s(run) + wait_s;
-    double all_s = now_s(run) + retry_after_s;
-    run->not_before_s = all_s > run->not_before_s ? all_s : run->not_before_s;
+    if (run->stopped || !ica_client_retry(&run->client, &slot->call, retries)) {
+        return false;
+    }
+    ica_log(ICA_LOG_INFO, "openai", "Retrying group %zu.", slot->cluster);
+    slot->call.request.timeout_ms = timeout_ms(run);
+    return true;
 }
 
 /* Whether to go on waiting for the server's model. What it refuses meanwhile costs nobody anything
@@ -287,13 +330,9 @@ static bool wait_for_model(struct run *run, struct slot *slot)
 {
     double now = now_s(run);
     run->loading_since_s = run->loading_since_s > 0 ? run->loading_since_s : now;
-    if (run->stopped || now - run->loading_since_s >= patience_ms(run) / 1e3) {
-        return false;
-    }
-    run->n_requests--;
-    slot->n_loading++;
-    postpone(run, slot, ica_size_min(slot->n_loading, MAX_LOADING_STEPS));
-    return true;
+    slot->while_loading.n_used = ica_size_min(slot->while_loading.n_used, MAX_LOADING_STEPS - 1);
+    return now - run->loading_since_s < patience_ms(run) / 1e3 &&
+           ask_again(run, slot, &slot->while_loading);
 }
 
 /* Ask again later if that may help. */
@@ -305,21 +344,19 @@ static void fail(struct run *run, struct slot *slot, struct ica_caption_failure 
     if (failure.trouble == ICA_CAPTION_LOADING && wait_for_model(run, slot)) {
         return;
     }
-    slot->n_attempts++;
     /* Nobody waits a second time for what would only begin anew. */
     bool is_loading = failure.trouble == ICA_CAPTION_LOADING;
     failure.lasts |= is_loading || (failure.trouble == ICA_CAPTION_TIMED_OUT && !run->is_awake);
     const struct ica_caption_circumstances circumstances = {
         .host = run->settings->host,
         .key = config->key,
-        .n_attempts = slot->n_attempts,
-        .timeout_s = ((is_loading ? patience_ms(run) : slot->call.timeout_ms) + 999) / 1000,
+        .n_attempts = slot->after_failure.n_used + 1,
+        .timeout_s = ((is_loading ? patience_ms(run) : slot->call.request.timeout_ms) + 999) / 1000,
     };
     ica_caption_failure_say(&failure, &circumstances, &slot->call, answer, note);
     ica_log(ICA_LOG_INFO, "openai", "group %zu: %s", slot->cluster, note);
-    if (failure.may_heal && !failure.lasts && slot->n_attempts <= config->n_retries &&
-        !run->stopped) {
-        postpone(run, slot, slot->n_attempts);
+    if (failure.may_heal && !failure.lasts && ask_again(run, slot, &slot->after_failure)) {
+        charge_budget(run, slot);
     } else {
         end_failed(run, slot, &failure, note);
     }
@@ -329,8 +366,9 @@ static void fail(struct run *run, struct slot *slot, struct ica_caption_failure 
 static bool change_dialect(struct run *run, const struct slot *slot,
                            const struct ica_chat_answer *answer)
 {
-    enum ica_chat_dialect next = ica_chat_next_dialect(slot->dialect, slot->call.status, answer);
-    if (slot->call.outcome != ICA_HTTP_ANSWERED || next == slot->dialect || run->stopped) {
+    enum ica_chat_dialect next =
+        ica_chat_next_dialect(slot->dialect, slot->call.response.status, answer);
+    if (slot->call.response.code || next == slot->dialect || run->stopped) {
         return false;
     }
     run->dialect = next > run->dialect ? next : run->dialect;
@@ -340,15 +378,15 @@ static bool change_dialect(struct run *run, const struct slot *slot,
 static enum ica_status take_answer(struct run *run, struct slot *slot, struct ica_error *err)
 {
     struct ica_chat_answer answer = {0};
-    if (slot->call.outcome == ICA_HTTP_NO_MEMORY) {
+    if (slot->call.response.code == CURLE_OUT_OF_MEMORY) {
         return ica_error_nomem(err, "a response");
     }
-    if (slot->call.outcome == ICA_HTTP_ANSWERED) {
-        ica_chat_answer_read(&slot->call.answer, &answer);
-        run->is_awake |= slot->call.status < 500;
+    if (!slot->call.response.code) {
+        ica_chat_answer_read(&slot->call.response.answer, &answer);
+        run->is_awake |= slot->call.response.status < 500;
     }
     if (change_dialect(run, slot, &answer)) {
-        return prepare(run, slot, err);
+        return ask(run, slot, err);
     }
     struct ica_caption_failure failure = ica_caption_failure_of(&slot->call, &answer);
     if (failure.trouble) {
@@ -365,42 +403,28 @@ static enum ica_status take_answer(struct run *run, struct slot *slot, struct ic
 /* ---- The run -----------------------------------------------------------------------------------
  */
 
-static enum ica_status ask(struct run *run, struct slot *slot, struct ica_error *err)
+static enum ica_status begin_cluster(struct run *run, struct slot *slot, struct ica_error *err)
 {
-    if (run->n_requests >= run->settings->config.budget) {
-        char note[ICA_MAX_NOTE];
-        (void)snprintf(note, sizeof note,
-                       "The limit of %zu request%s to the captioning server was reached.",
-                       run->n_requests, ica_plural(run->n_requests));
-        stop(run, note);
-        return ICA_OK;
-    }
-    run->n_requests++;
-    slot->state = SLOT_ASKING;
-    slot->call.timeout_ms = run->is_awake ? run->settings->config.timeout_ms : patience_ms(run);
-    return ica_http_client_start(run->client, &slot->call, err);
+    const struct ica_openai_config *config = &run->settings->config;
+    slot->is_busy = true;
+    slot->cluster = run->n_begun++;
+    slot->after_failure = (struct ica_retries){.max = config->n_retries,
+                                               .first_wait_s = config->first_wait_ms / 1e3,
+                                               .max_retry_after_s = ICA_MAX_RETRY_AFTER_S};
+    slot->while_loading = slot->after_failure;
+    slot->while_loading.max = SIZE_MAX;
+    return ask(run, slot, err);
 }
 
 /* Move the slot on as far as it goes without waiting. */
 static enum ica_status move(struct run *run, struct slot *slot, struct ica_error *err)
 {
     enum ica_status status = ICA_OK;
-    if (slot->state == SLOT_ASKING && slot->call.outcome) {
+    if (slot->is_busy && slot->call.state == ICA_CALL_IDLE) {
         status = take_answer(run, slot, err);
     }
-    if (!status && slot->state == SLOT_FREE &&
-        run->n_begun < run->request->clustering->n_clusters) {
-        slot->cluster = run->n_begun++;
-        slot->n_attempts = 0;
-        slot->n_loading = 0;
-        slot->not_before_s = 0;
-        status = prepare(run, slot, err);
-    }
-    if (!status && slot->state == SLOT_WAITING) {
-        double now = now_s(run);
-        if (now >= slot->not_before_s && now >= run->not_before_s) {
-            status = ask(run, slot, err);
-        }
+    if (!status && !slot->is_busy && run->n_begun < run->request->clustering->n_clusters) {
+        status = begin_cluster(run, slot, err);
     }
     return status;
 }
@@ -410,7 +434,7 @@ static bool can_begin(const struct run *run)
 {
     bool can = false;
     for (size_t i = 0; i < run->settings->config.n_parallel; i++) {
-        can = can || run->slots[i].state == SLOT_FREE;
+        can = can || !run->slots[i].is_busy;
     }
     return can && run->n_begun < run->request->clustering->n_clusters;
 }
@@ -424,7 +448,7 @@ static enum ica_status work(struct run *run, struct ica_error *err)
             status = move(run, &run->slots[i], err);
         }
         if (!status && run->n_done < run->request->clustering->n_clusters) {
-            ica_http_client_work(run->client, can_begin(run) ? 0 : WORK_MS);
+            ica_client_work(&run->client, can_begin(run) ? 0 : WORK_MS);
         }
     }
     return status ? status : check(run, err);
@@ -444,21 +468,16 @@ enum ica_status ica_caption_run(const struct ica_caption_settings *settings,
     run->monitor = monitor;
     run->out = out;
     for (size_t i = 0; i < settings->config.n_parallel; i++) {
-        ica_buffer_init(&run->slots[i].call.body, MAX_BODY_BYTES);
-        ica_buffer_init(&run->slots[i].call.answer, MAX_ANSWER_BYTES);
+        ica_buffer_init(&run->slots[i].body, MAX_BODY_BYTES);
     }
-    enum ica_status status =
-        ica_http_client_open(&run->client, settings->config.url, settings->config.key, err);
-    if (!status) {
-        status = work(run, err);
-    }
+    enum ica_status status = work(run, err);
     for (size_t i = 0; i < settings->config.n_parallel; i++) {
-        struct ica_http_call *call = &run->slots[i].call;
-        ica_http_client_cancel(run->client, call);
-        ica_buffer_clear(&call->body);
-        ica_buffer_clear(&call->answer);
+        struct slot *slot = &run->slots[i];
+        ica_client_cancel(&run->client, &slot->call);
+        ica_call_clear(&slot->call);
+        ica_buffer_clear(&slot->body);
     }
-    ica_http_client_close(run->client);
+    ica_client_clear(&run->client);
     free(run);
     return status;
 }

@@ -3,8 +3,9 @@
 #ifndef ICA_ADAPTERS_DESCRIBERS_OPENAI_CAPTION_RUN_H
 #define ICA_ADAPTERS_DESCRIBERS_OPENAI_CAPTION_RUN_H
 
-#include "adapters/describers/openai/http_client.h"
 #include "adapters/describers/openai/openai_describer.h"
+
+#define ICA_MAX_HOST 80
 
 /* Here, `config.url` is the full URL of the endpoint. */
 struct ica_caption_settings {

@@ -12,14 +12,16 @@
 #define STATUS_UNAVAILABLE 503
 #define MAX_SENTENCE       512
 #define MAX_TIMES          32
+#define MAX_TYPE           48
 #define KEY_PIECE          8
 #define BYTES_PER_MIB      ((size_t)1 << 20)
 
 /* That of the answer or, as gateways tell what befell a model that had begun, of the error in it.
  */
-static long status_of(const struct ica_http_call *call, const struct ica_chat_answer *answer)
+static long status_of(const struct ica_call *call, const struct ica_chat_answer *answer)
 {
-    return call->status == STATUS_OK && answer->error_status ? answer->error_status : call->status;
+    return call->response.status == STATUS_OK && answer->error_status ? answer->error_status
+                                                                      : call->response.status;
 }
 
 /* llama.cpp says "Loading model". */
@@ -28,30 +30,31 @@ static bool is_loading(long status, const struct ica_chat_answer *answer)
     return status == STATUS_UNAVAILABLE && strcasestr(answer->told, "loading");
 }
 
-static enum ica_caption_trouble trouble_of(const struct ica_http_call *call,
+static enum ica_caption_trouble trouble_of_connection(const struct ica_call *call)
+{
+    switch (call->response.code) {
+    case CURLE_COULDNT_CONNECT:
+        return ICA_CAPTION_REFUSED;
+    case CURLE_OPERATION_TIMEDOUT:
+        return call->response.was_sent ? ICA_CAPTION_TIMED_OUT : ICA_CAPTION_UNREACHABLE;
+    case CURLE_FILESIZE_EXCEEDED:
+        return ICA_CAPTION_TOO_LARGE;
+    default:
+        return ica_call_broke_off(call) ? ICA_CAPTION_BROKEN : ICA_CAPTION_UNREACHABLE;
+    }
+}
+
+static enum ica_caption_trouble trouble_of(const struct ica_call *call,
                                            const struct ica_chat_answer *answer)
 {
-    switch (call->outcome) {
-    case ICA_HTTP_REFUSED:
-        return ICA_CAPTION_REFUSED;
-    case ICA_HTTP_TIMED_OUT:
-        return ICA_CAPTION_TIMED_OUT;
-    case ICA_HTTP_BROKEN:
-        return ICA_CAPTION_BROKEN;
-    case ICA_HTTP_TOO_LARGE:
-        return ICA_CAPTION_TOO_LARGE;
-    case ICA_HTTP_ANSWERED:
-        break;
-    case ICA_HTTP_UNSET:
-    case ICA_HTTP_NO_MEMORY:
-    case ICA_HTTP_UNREACHABLE:
-        return ICA_CAPTION_UNREACHABLE;
+    if (call->response.code) {
+        return trouble_of_connection(call);
     }
     long status = status_of(call, answer);
     if (status != STATUS_OK) {
-        return call->retry_after_s > ICA_MAX_RETRY_AFTER_S ? ICA_CAPTION_WAIT
-               : is_loading(status, answer)                ? ICA_CAPTION_LOADING
-                                                           : ICA_CAPTION_STATUS;
+        return call->response.retry_after_s > ICA_MAX_RETRY_AFTER_S ? ICA_CAPTION_WAIT
+               : is_loading(status, answer)                         ? ICA_CAPTION_LOADING
+                                                                    : ICA_CAPTION_STATUS;
     }
     if (answer->text[0] && !answer->is_refusal && !answer->is_error) {
         return ICA_CAPTION_FINE;
@@ -62,7 +65,7 @@ static enum ica_caption_trouble trouble_of(const struct ica_http_call *call,
                                 : ICA_CAPTION_NO_TEXT;
 }
 
-struct ica_caption_failure ica_caption_failure_of(const struct ica_http_call *call,
+struct ica_caption_failure ica_caption_failure_of(const struct ica_call *call,
                                                   const struct ica_chat_answer *answer)
 {
     struct ica_caption_failure failure = {.trouble = trouble_of(call, answer)};
@@ -161,18 +164,31 @@ static void say_status(long status, const struct ica_caption_circumstances *circ
                    *told ? ": " : "", told);
 }
 
+/* The type alone, without parameters or whatever else the server has put there. */
+static void read_type(const struct ica_call *call, char type[MAX_TYPE])
+{
+    const char *from = ica_call_header(call, "Content-Type");
+    int length = 0;
+    while (from[length] > ' ' && from[length] < 0x7F && from[length] != ';') {
+        length++;
+    }
+    (void)snprintf(type, MAX_TYPE, "%.*s", length, from);
+}
+
 /* Write the sentence about `host`. */
 #define SAY(...) (void)snprintf(text, sizeof text, "The captioning server at %s " __VA_ARGS__)
 
 void ica_caption_failure_say(const struct ica_caption_failure *failure,
                              const struct ica_caption_circumstances *circumstances,
-                             const struct ica_http_call *call, const struct ica_chat_answer *answer,
+                             const struct ica_call *call, const struct ica_chat_answer *answer,
                              char note[ICA_MAX_NOTE])
 {
     const char *host = circumstances->host;
     unsigned timeout_s = circumstances->timeout_s;
     const char *told = may_be_told(failure->status, answer, circumstances->key) ? answer->told : "";
-    bool typed = call->content_type[0] && !strstr(call->content_type, "json");
+    char type[MAX_TYPE];
+    read_type(call, type);
+    bool typed = type[0] && !strstr(type, "json");
     char text[MAX_SENTENCE] = "";
     char times[MAX_TIMES];
     say_times(circumstances->n_attempts, times);
@@ -196,18 +212,18 @@ void ica_caption_failure_say(const struct ica_caption_failure *failure,
         SAY("closed the connection before the response was complete%s.", host, times);
         break;
     case ICA_CAPTION_UNREACHABLE:
-        SAY("could not be reached%s (%s).", host, times, call->reason);
+        SAY("could not be reached%s (%s).", host, times, curl_easy_strerror(call->response.code));
         break;
     case ICA_CAPTION_WAIT:
         SAY("returned %ld with a Retry-After of %.0f seconds, which is too long.", host,
-            failure->status, call->retry_after_s);
+            failure->status, call->response.retry_after_s);
         break;
     case ICA_CAPTION_TOO_LARGE:
         SAY("sent a response larger than the limit of %zu MiB.", host,
-            call->answer.max_bytes / BYTES_PER_MIB);
+            call->request.max_answer_bytes / BYTES_PER_MIB);
         break;
     case ICA_CAPTION_NOT_JSON:
-        SAY("returned %s that is not valid JSON.", host, typed ? call->content_type : "text");
+        SAY("returned %s that is not valid JSON.", host, typed ? type : "text");
         break;
     case ICA_CAPTION_NO_TEXT:
         SAY("returned no description%s%s.", host, *told ? ": " : "", told);

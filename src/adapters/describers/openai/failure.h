@@ -7,7 +7,7 @@
 #include <stddef.h>
 
 #include "adapters/describers/openai/chat_request.h"
-#include "adapters/describers/openai/http_client.h"
+#include "support/curl/call.h"
 
 enum ica_caption_trouble {
     ICA_CAPTION_FINE,
@@ -34,9 +34,9 @@ struct ica_caption_failure {
     bool lasts;    /* all other requests of the run will fail too */
 };
 
-/* Classify a finished call, whose outcome must not be ICA_HTTP_NO_MEMORY. `answer` is its parsed
+/* Classify a finished call, which must not have run out of memory. `answer` is its parsed
  * body. */
-struct ica_caption_failure ica_caption_failure_of(const struct ica_http_call *call,
+struct ica_caption_failure ica_caption_failure_of(const struct ica_call *call,
                                                   const struct ica_chat_answer *answer);
 
 /* Whether the failure concerns the server rather than a single response. */
@@ -53,7 +53,7 @@ struct ica_caption_circumstances {
  * API key. */
 void ica_caption_failure_say(const struct ica_caption_failure *failure,
                              const struct ica_caption_circumstances *circumstances,
-                             const struct ica_http_call *call, const struct ica_chat_answer *answer,
+                             const struct ica_call *call, const struct ica_chat_answer *answer,
                              char note[ICA_MAX_NOTE]);
 
 #endif

@@ -45,23 +45,16 @@ static enum ica_status choose_url(struct ica_transfer *transfer, struct ica_erro
     return status ? status : ica_transfer_check_url(transfer->url, err);
 }
 
-static enum ica_status run_attempts(struct ica_transfer *transfer, struct ica_error *err)
-{
-    enum ica_status status = choose_url(transfer, err);
-    for (bool again = !status; again;) {
-        status = ica_transfer_run(transfer, err);
-        again = ica_backoff_wait(transfer, transfer->download->monitor, &status, err);
-    }
-    return status;
-}
-
 /* A part as long as the file is whole already: it was interrupted just before its end. */
 static enum ica_status bring(struct curl_downloader *self, const struct ica_download *download,
                              const struct ica_model_file *file, struct ica_part_file *part,
                              struct ica_error *err)
 {
-    struct ica_transfer transfer = {
-        .config = &self->config, .download = download, .file = file, .part = part};
+    struct ica_transfer transfer = {.config = &self->config,
+                                    .download = download,
+                                    .file = file,
+                                    .part = part,
+                                    .monitor = download->monitor};
     if (file->size_bytes && part->size == file->size_bytes && file->sha256[0]) {
         return ICA_OK;
     }
@@ -71,7 +64,11 @@ static enum ica_status bring(struct curl_downloader *self, const struct ica_down
     if (!status && !copied && part->size < file->size_bytes) {
         status = ica_part_file_reserve(part, file->size_bytes - part->size, err);
     }
-    return status || copied ? status : run_attempts(&transfer, err);
+    if (status || copied) {
+        return status;
+    }
+    status = choose_url(&transfer, err);
+    return status ? status : ica_transfer_run(&transfer, err);
 }
 
 static enum ica_status fetch(struct ica_downloader *self, const struct ica_download *download,
@@ -104,8 +101,8 @@ static enum ica_status fetch(struct ica_downloader *self, const struct ica_downl
 static enum ica_status describe(struct ica_downloader *self, struct ica_model_file *file,
                                 const struct ica_monitor *monitor, struct ica_error *err)
 {
-    struct ica_transfer transfer = {.config = &((struct curl_downloader *)self)->config,
-                                    .file = file};
+    struct ica_transfer transfer = {
+        .config = &((struct curl_downloader *)self)->config, .file = file, .monitor = monitor};
     const struct ica_hub *hub = &transfer.config->hub;
     struct ica_hub_file parts;
     if (!ica_hub_parse_url(file->url, &parts)) {
@@ -118,16 +115,11 @@ static enum ica_status describe(struct ica_downloader *self, struct ica_model_fi
         return status ? ica_error_set(err, status, "%.200s does not exist.", file->url) : ICA_OK;
     }
     status = choose_url(&transfer, err);
-    for (bool again = !status; again;) {
-        status = ica_hub_ask_metadata(&transfer, &parts, file, err);
-        again = ica_backoff_wait(&transfer, monitor, &status, err);
-    }
-    return status;
+    return status ? status : ica_hub_ask_metadata(&transfer, &parts, file, err);
 }
 
 static void destroy(struct ica_downloader *self)
 {
-    curl_global_cleanup();
     free(self);
 }
 
@@ -140,8 +132,7 @@ enum ica_status ica_curl_downloader_open(struct ica_downloader **out,
 {
     *out = NULL;
     struct curl_downloader *self = calloc(1, sizeof *self);
-    if (!self || curl_global_init(CURL_GLOBAL_DEFAULT)) {
-        free(self);
+    if (!self) {
         return ica_error_nomem(err, "downloads");
     }
     self->base.ops = &ops;

@@ -4,112 +4,63 @@
 
 #include <stdio.h>
 #include <string.h>
-#include <strings.h>
 
 #include "base/text.h"
 
 #define MAX_REDIRECTS 8
-#define MAX_VALUE     96
 
-/* The headers of one response. For a large file it is a redirect to a storage server, and the
- * "linked" headers describe the file there. */
-struct headers {
-    char commit[MAX_VALUE];
-    char etag[MAX_VALUE];
-    char linked_etag[MAX_VALUE];
-    char length[MAX_VALUE];
-    char linked_size[MAX_VALUE];
-};
-
-/* If `line` is the header `name`, copy its value without blanks and quotes. */
-static void match_header(const char *line, size_t size, const char *name, char value[MAX_VALUE])
+/* For a large file the response is a redirect to a storage server, and its "linked" headers
+ * describe the file there. */
+static void describe_file(const struct ica_call *call, const struct ica_hub_file *parts,
+                          struct ica_model_file *file)
 {
-    size_t from = strlen(name);
-    if (size <= from || strncasecmp(line, name, from) != 0) {
-        return;
-    }
-    size_t length = 0;
-    for (size_t i = from; i < size && length + 1 < MAX_VALUE; i++) {
-        if (line[i] > ' ' && line[i] != '"') {
-            value[length++] = line[i];
-        }
-    }
-    value[length] = 0;
-}
-
-static size_t read_header(char *line, size_t unit, size_t count, void *context)
-{
-    struct headers *headers = context;
-    size_t size = unit * count;
-    match_header(line, size, "x-repo-commit:", headers->commit);
-    match_header(line, size, "etag:", headers->etag);
-    match_header(line, size, "x-linked-etag:", headers->linked_etag);
-    match_header(line, size, "content-length:", headers->length);
-    match_header(line, size, "x-linked-size:", headers->linked_size);
-    return size;
-}
-
-static void describe_file(const struct headers *headers, bool is_redirect,
-                          const struct ica_hub_file *parts, struct ica_model_file *file)
-{
-    const char *etag = headers->linked_etag[0] ? headers->linked_etag : headers->etag;
-    const char *size =
-        headers->linked_size[0] || is_redirect ? headers->linked_size : headers->length;
+    const char *etag = ica_call_header(call, "X-Linked-ETag");
+    const char *size = ica_call_header(call, "X-Linked-Size");
+    etag = *etag ? etag : ica_call_header(call, "ETag");
+    size = *size || call->response.redirect ? size : ica_call_header(call, "Content-Length");
     etag += strncmp(etag, "W/", 2) == 0 ? 2 : 0;
+    etag += *etag == '"';
+    char hash[ICA_SHA256_HEX_SIZE + 1];
+    (void)snprintf(hash, sizeof hash, "%.*s", (int)strcspn(etag, "\""), etag);
     file->sha256[0] = 0;
-    if (ica_hub_is_hash(etag, ICA_SHA256_HEX_SIZE - 1)) { /* small files have git's SHA-1 */
-        memcpy(file->sha256, etag, ICA_SHA256_HEX_SIZE);
+    if (ica_hub_is_hash(hash, ICA_SHA256_HEX_SIZE - 1)) { /* small files have git's SHA-1 */
+        memcpy(file->sha256, hash, ICA_SHA256_HEX_SIZE);
     }
     if (!ica_text_parse_uint(size, 0, ICA_MAX_MODEL_FILE_BYTES, &file->size_bytes)) {
         file->size_bytes = 0;
     }
-    ica_hub_pin_url(file, parts, headers->commit);
+    ica_hub_pin_url(file, parts, ica_call_header(call, "X-Repo-Commit"));
 }
 
-static CURLcode send_head(struct ica_transfer *transfer, struct headers *headers)
+/* Whether the hub redirects to itself, as for a renamed repository. */
+static bool has_moved(const struct ica_transfer *transfer)
 {
-    CURLcode code = ica_transfer_open(transfer);
-    CURL *curl = transfer->curl;
-    code = code ? code : curl_easy_setopt(curl, CURLOPT_NOBODY, 1L);
-    code = code ? code : curl_easy_setopt(curl, CURLOPT_FOLLOWLOCATION, 0L);
-    code = code ? code : curl_easy_setopt(curl, CURLOPT_HEADERFUNCTION, read_header);
-    code = code ? code : curl_easy_setopt(curl, CURLOPT_HEADERDATA, headers);
-    return code ? code : curl_easy_perform(curl);
+    const char *next = transfer->call.response.redirect;
+    return next && !*ica_call_header(&transfer->call, "X-Linked-Size") &&
+           strlen(next) < sizeof transfer->url &&
+           ica_hub_is_endpoint_url(&transfer->config->hub, next);
 }
 
-static enum ica_status report_error(struct ica_transfer *transfer, CURLcode code,
-                                    struct ica_error *err)
+static struct ica_retries *judge(void *context)
 {
-    enum ica_status status = ica_transfer_explain(transfer, code, err);
-    if (transfer->http_status == 401 || transfer->http_status == 403) {
+    return ica_transfer_choose_retries(context);
+}
+
+static enum ica_status send_head(struct ica_transfer *transfer, struct ica_error *err)
+{
+    ica_transfer_prepare(transfer);
+    transfer->call.request.method = "HEAD";
+    ica_client_send(NULL, &transfer->call, judge);
+    enum ica_status status = ica_transfer_check_response(transfer, err);
+    long http_status = transfer->call.response.status;
+    if (status == ICA_EUNAVAILABLE && (http_status == 401 || http_status == 403)) {
         status = ICA_EDENIED;
-    } else if (transfer->http_status == 404) {
+    } else if (status == ICA_EUNAVAILABLE && http_status == 404) {
         status = ICA_ENOTFOUND;
     }
-    if (err) {
+    if (status && err) {
         err->status = status;
     }
-    return status;
-}
-
-/* Sets `*moved` and `transfer->url` if the hub redirects to itself, as for a renamed repository. */
-static enum ica_status request_once(struct ica_transfer *transfer, const struct ica_hub_file *parts,
-                                    struct ica_model_file *file, bool *moved, struct ica_error *err)
-{
-    struct headers headers = {0};
-    char *next = NULL;
-    CURLcode code = send_head(transfer, &headers);
-    enum ica_status status = code ? report_error(transfer, code, err) : ICA_OK;
-    if (!status) {
-        (void)curl_easy_getinfo(transfer->curl, CURLINFO_REDIRECT_URL, &next);
-        describe_file(&headers, next != NULL, parts, file);
-    }
-    *moved = next && !headers.linked_size[0] && strlen(next) < sizeof transfer->url &&
-             ica_hub_is_endpoint_url(&transfer->config->hub, next);
-    if (*moved) {
-        (void)snprintf(transfer->url, sizeof transfer->url, "%s", next);
-    }
-    ica_transfer_close(transfer);
     return status;
 }
 
@@ -117,12 +68,18 @@ enum ica_status ica_hub_ask_metadata(struct ica_transfer *transfer,
                                      const struct ica_hub_file *parts, struct ica_model_file *file,
                                      struct ica_error *err)
 {
-    for (int i = 0; i <= MAX_REDIRECTS; i++) {
-        bool moved = false;
-        enum ica_status status = request_once(transfer, parts, file, &moved, err);
-        if (status || !moved) {
-            return status;
+    enum ica_status status;
+    for (int n_redirects = 0; !(status = send_head(transfer, err)); n_redirects++) {
+        describe_file(&transfer->call, parts, file);
+        if (!has_moved(transfer)) {
+            break;
         }
+        if (n_redirects == MAX_REDIRECTS) {
+            status = ica_error_set(err, ICA_EUNAVAILABLE, "%.200s: too many redirects.", file->url);
+            break;
+        }
+        (void)snprintf(transfer->url, sizeof transfer->url, "%s", transfer->call.response.redirect);
     }
-    return ica_error_set(err, ICA_EUNAVAILABLE, "%.200s: too many redirects.", file->url);
+    ica_call_clear(&transfer->call);
+    return status;
 }

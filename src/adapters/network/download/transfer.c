@@ -1,18 +1,16 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "adapters/network/download/transfer.h"
 
-#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <strings.h>
 
-#include "base/memory.h"
+#include "base/log.h"
 #include "base/network_address.h"
 #include "base/text.h"
-#include "support/curl/defaults.h"
+#include "support/curl/retry.h"
 
 #define MAX_REDIRECTS 8
-#define MAX_URL_SHOWN 200
+#define MAX_WAIT_S    300.0 /* the window of the hub's rate limit */
 #define STAGE         "pulling"
 
 /* ---- Addresses --------------------------------------------------------------------------------
@@ -20,24 +18,11 @@
 
 enum ica_status ica_transfer_check_url(const char *url, struct ica_error *err)
 {
-    CURLU *address = curl_url();
-    char *scheme = NULL;
-    char *host = NULL;
-    char *user = NULL;
-    if (!address) {
-        return ica_error_nomem(err, "a URL");
-    }
-    bool is_url = ica_text_is_utf8(url, strlen(url)) &&
-                  !curl_url_set(address, CURLUPART_URL, url, 0) &&
-                  !curl_url_get(address, CURLUPART_SCHEME, &scheme, 0) &&
-                  !curl_url_get(address, CURLUPART_HOST, &host, 0);
-    bool is_safe = is_url && (strcmp(scheme, "https") == 0 ||
-                              (strcmp(scheme, "http") == 0 && ica_is_loopback(host)));
-    bool has_user = is_url && !curl_url_get(address, CURLUPART_USER, &user, 0);
-    curl_free(scheme);
-    curl_free(host);
-    curl_free(user);
-    curl_url_cleanup(address);
+    struct ica_url parts = {0};
+    bool is_url = ica_text_is_utf8(url, strlen(url)) && ica_url_read(&parts, url);
+    bool is_safe = parts.is_tls || (parts.is_web && ica_is_loopback(parts.host));
+    bool has_user = is_url && ica_url_has(&parts, CURLUPART_USER);
+    ica_url_clear(&parts);
     if (!is_safe || has_user) {
         return ica_error_set(
             err, ICA_EINVALID,
@@ -47,52 +32,10 @@ enum ica_status ica_transfer_check_url(const char *url, struct ica_error *err)
     return ICA_OK;
 }
 
-/* Before a request is sent, also after a redirection: without TLS only to this machine. */
-static int check_connection(void *context, char *address, char *local, int port, int local_port)
-{
-    struct ica_transfer *transfer = context;
-    char *scheme = NULL;
-    (void)local;
-    (void)port;
-    (void)local_port;
-    (void)curl_easy_getinfo(transfer->curl, CURLINFO_SCHEME, &scheme);
-    bool is_secure = scheme && strcasecmp(scheme, "https") == 0;
-    transfer->was_insecure = !is_secure && !ica_is_loopback(address);
-    return transfer->was_insecure ? CURL_PREREQFUNC_ABORT : CURL_PREREQFUNC_OK;
-}
+/* ---- The answer ---- */
 
-/* ---- The answer -------------------------------------------------------------------------------
- */
-
-/* Headers of each answer, redirections included: the last counts. A weak mark does not promise the
- * same bytes. */
-static size_t read_header(char *bytes, size_t unit, size_t count, void *context)
-{
-    static const char name[] = "etag:";
-    struct ica_transfer *transfer = context;
-    size_t size = unit * count;
-    if (size >= 5 && strncasecmp(bytes, "HTTP/", 5) == 0) {
-        transfer->etag[0] = 0;
-    }
-    if (size > sizeof name && strncasecmp(bytes, name, sizeof name - 1) == 0) {
-        const char *from = bytes + sizeof name - 1;
-        const char *end = bytes + size;
-        while (from < end && *from == ' ') {
-            from++;
-        }
-        while (end > from && (end[-1] == '\r' || end[-1] == '\n' || end[-1] == ' ')) {
-            end--;
-        }
-        size_t length = (size_t)(end - from);
-        if (length > 2 && length < ICA_MAX_ETAG && from[0] == '"') {
-            memcpy(transfer->etag, from, length);
-            transfer->etag[length] = 0;
-        }
-    }
-    return size;
-}
-
-static enum ica_status refuse_size(struct ica_transfer *transfer, uint64_t size)
+static enum ica_status refuse_size(struct ica_transfer *transfer, uint64_t size,
+                                   struct ica_error *err)
 {
     const struct ica_model_file *file = transfer->file;
     bool is_promised = file->size_bytes > 0;
@@ -101,344 +44,197 @@ static enum ica_status refuse_size(struct ica_transfer *transfer, uint64_t size)
         return ICA_OK;
     }
     ica_part_file_discard(transfer->part);
-    return is_promised ? ica_error_set(&transfer->failure, ICA_EMODEL,
+    return is_promised ? ica_error_set(err, ICA_EMODEL,
                                        "The manifest expects %s to have %llu bytes, but the file "
                                        "on the server is larger.",
                                        file->name, (unsigned long long)limit)
                        : ica_error_set(
-                             &transfer->failure, ICA_ETOOLARGE,
+                             err, ICA_ETOOLARGE,
                              "%s is larger than %llu bytes: raise the limit with --max-model-size.",
                              file->name, (unsigned long long)limit);
 }
 
 /* The first bytes are here, and so are the headers: does the answer go on where the part ends? */
-static enum ica_status begin_body(struct ica_transfer *transfer)
+static enum ica_status begin_body(struct ica_transfer *transfer, struct ica_error *err)
 {
-    long code = 0;
-    curl_off_t length = -1;
-    struct ica_error *err = &transfer->failure;
-    (void)curl_easy_getinfo(transfer->curl, CURLINFO_RESPONSE_CODE, &code);
-    (void)curl_easy_getinfo(transfer->curl, CURLINFO_CONTENT_LENGTH_DOWNLOAD_T, &length);
+    const struct ica_call_response *response = &transfer->call.response;
+    struct ica_part_file *part = transfer->part;
     transfer->began = true;
     enum ica_status status = ICA_OK;
-    if (code != 206 || transfer->resumed_at == 0) {
-        status = ica_part_file_restart(transfer->part, transfer->etag, err);
+    if (response->status != 206 || transfer->resumed_at == 0) {
+        /* A weak mark does not promise the same bytes. */
+        const char *etag = ica_call_header(&transfer->call, "ETag");
+        bool is_strong = etag[0] == '"' && strlen(etag) > 2 && strlen(etag) < ICA_MAX_ETAG;
+        status = ica_part_file_restart(part, is_strong ? etag : "", err);
     }
-    if (!status && length > 0) {
-        status = refuse_size(transfer, transfer->part->size + (uint64_t)length);
+    if (status || response->length <= 0) {
+        return status;
     }
-    if (!status && length > 0) {
-        status = ica_part_file_reserve(transfer->part, (uint64_t)length, err);
-    }
-    return status;
+    transfer->whole_bytes = part->size + (uint64_t)response->length;
+    status = refuse_size(transfer, transfer->whole_bytes, err);
+    return status ? status : ica_part_file_reserve(part, (uint64_t)response->length, err);
 }
 
-/* Less than what came ends the transfer. */
-static size_t receive(char *bytes, size_t unit, size_t count, void *context)
+static enum ica_status receive(void *context, const void *bytes, size_t size, struct ica_error *err)
 {
     struct ica_transfer *transfer = context;
-    size_t size = unit * count;
-    enum ica_status status = transfer->began ? ICA_OK : begin_body(transfer);
+    enum ica_status status = transfer->began ? ICA_OK : begin_body(transfer, err);
     if (!status) {
-        status = refuse_size(transfer, transfer->part->size + size);
+        status = refuse_size(transfer, transfer->part->size + size, err);
     }
-    if (!status) {
-        status = ica_part_file_append(transfer->part, bytes, size, &transfer->failure);
-    }
-    return status ? 0 : size;
+    return status ? status : ica_part_file_append(transfer->part, bytes, size, err);
 }
 
-/* Other than 0 ends the transfer. */
-static int report(void *context, curl_off_t total, curl_off_t now, curl_off_t up_total,
-                  curl_off_t up_now)
+/* ---- What all requests share ---- */
+
+static bool report_progress(void *context)
 {
-    struct ica_transfer *transfer = context;
-    (void)now;
-    (void)up_total;
-    (void)up_now;
-    uint64_t whole = transfer->file->size_bytes;
-    if (!whole && total > 0 && transfer->began) {
-        curl_off_t got = 0;
-        (void)curl_easy_getinfo(transfer->curl, CURLINFO_SIZE_DOWNLOAD_T, &got);
-        whole = transfer->part->size - (uint64_t)got + (uint64_t)total;
+    const struct ica_transfer *transfer = context;
+    uint64_t promised = transfer->file->size_bytes;
+    if (!transfer->part && transfer->call.state != ICA_CALL_WAITING) {
+        return true; /* A HEAD request is no download to report. */
     }
-    if (ica_monitor_step(transfer->download->monitor, STAGE, (size_t)transfer->part->size,
-                         (size_t)whole)) {
-        return 0;
-    }
-    (void)ica_error_set(
-        &transfer->failure, ICA_ECANCELLED,
-        "The download of %s was cancelled; the partial file is kept: pull again to resume.",
-        transfer->file->name);
-    return 1;
+    return ica_monitor_step(transfer->monitor, STAGE,
+                            transfer->part ? (size_t)transfer->part->size : 0,
+                            (size_t)(promised ? promised : transfer->whole_bytes));
 }
 
-/* ---- The request ------------------------------------------------------------------------------
- */
+static bool sends_token(const struct ica_transfer *transfer)
+{
+    const struct ica_hub *hub = &transfer->config->hub;
+    return hub->token[0] && !hub->is_token_refused && ica_hub_is_endpoint_url(hub, transfer->url);
+}
 
-#define SET(option, value) code = code ? code : curl_easy_setopt(transfer->curl, option, value)
+static void reset_headers(struct ica_transfer *transfer)
+{
+    ica_call_clear_headers(&transfer->call);
+    if (sends_token(transfer)) {
+        ica_call_add_header(&transfer->call, "Authorization: Bearer %s",
+                            transfer->config->hub.token);
+    }
+}
 
-static CURLcode set_limits(struct ica_transfer *transfer)
+void ica_transfer_prepare(struct ica_transfer *transfer)
 {
     const struct ica_curl_downloader_config *config = transfer->config;
-    /* Plain HTTP is for this machine only, and to a proxy that is another one. */
-    CURLcode code = ica_curl_set_defaults(transfer->curl, strncmp(transfer->url, "http:", 5) == 0);
-    SET(CURLOPT_FOLLOWLOCATION, 1L);
-    SET(CURLOPT_MAXREDIRS, (long)MAX_REDIRECTS);
-    SET(CURLOPT_FAILONERROR, 1L);
-    SET(CURLOPT_CONNECTTIMEOUT, (long)(config->probe_s ? config->probe_s : config->connect_s));
-    SET(CURLOPT_LOW_SPEED_LIMIT, 1L);
-    SET(CURLOPT_LOW_SPEED_TIME, (long)(config->probe_s ? config->probe_s : config->silence_s));
-#if CURL_AT_LEAST_VERSION(7, 87, 0)
-    SET(CURLOPT_QUICK_EXIT, (long)(config->probe_s > 0)); /* or a hanging DNS query is awaited */
-#endif
-    SET(CURLOPT_PREREQFUNCTION, check_connection);
-    SET(CURLOPT_PREREQDATA, transfer);
-    return code;
-}
-
-static CURLcode add_header(struct ica_transfer *transfer, const char *line)
-{
-    struct curl_slist *headers = curl_slist_append(transfer->headers, line);
-    if (!headers) {
-        return CURLE_OUT_OF_MEMORY;
-    }
-    transfer->headers = headers;
-    return curl_easy_setopt(transfer->curl, CURLOPT_HTTPHEADER, headers);
-}
-
-/* libcurl drops this header when a redirect leads to another host. */
-static CURLcode set_token(struct ica_transfer *transfer)
-{
-    const struct ica_hub *hub = &transfer->config->hub;
-    char line[ICA_HUB_MAX_TOKEN + 32];
-    if (!hub->token[0] || hub->is_token_refused || !ica_hub_is_endpoint_url(hub, transfer->url)) {
-        return CURLE_OK;
-    }
-    (void)snprintf(line, sizeof line, "Authorization: Bearer %s", hub->token);
-    return add_header(transfer, line);
-}
-
-CURLcode ica_transfer_open(struct ica_transfer *transfer)
-{
-    transfer->http_status = 0;
-    transfer->broke = false;
-    transfer->curl = curl_easy_init();
-    CURLcode code = set_limits(transfer);
-    SET(CURLOPT_URL, transfer->url);
-    SET(CURLOPT_USERAGENT, transfer->config->agent);
-    return code ? code : set_token(transfer);
-}
-
-void ica_transfer_close(struct ica_transfer *transfer)
-{
-    curl_easy_cleanup(transfer->curl);
-    curl_slist_free_all(transfer->headers);
-    transfer->curl = NULL;
-    transfer->headers = NULL;
-}
-
-static CURLcode set_callbacks(struct ica_transfer *transfer)
-{
-    CURLcode code = CURLE_OK;
-    SET(CURLOPT_HEADERFUNCTION, read_header);
-    SET(CURLOPT_HEADERDATA, transfer);
-    SET(CURLOPT_WRITEFUNCTION, receive);
-    SET(CURLOPT_WRITEDATA, transfer);
-    SET(CURLOPT_NOPROGRESS, 0L);
-    SET(CURLOPT_XFERINFOFUNCTION, report);
-    SET(CURLOPT_XFERINFODATA, transfer);
-    return code;
-}
-
-/* Ask for the rest, where it is sure to be that of the same file. */
-static CURLcode set_range(struct ica_transfer *transfer)
-{
-    CURLcode code = CURLE_OK;
-    const struct ica_part_file *part = transfer->part;
-    char range[32];
-    char condition[ICA_MAX_ETAG + 16];
-    bool is_sure = part->etag[0] || transfer->file->sha256[0];
-    transfer->resumed_at = is_sure ? part->size : 0;
-    if (transfer->resumed_at == 0) {
-        return CURLE_OK;
-    }
-    (void)snprintf(range, sizeof range, "%llu-", (unsigned long long)part->size);
-    SET(CURLOPT_RANGE, range);
-    if (part->etag[0]) {
-        (void)snprintf(condition, sizeof condition, "If-Range: %s", part->etag);
-        code = code ? code : add_header(transfer, condition);
-    }
-    return code;
-}
-
-/* ---- What went wrong --------------------------------------------------------------------------
- */
-
-/* NULL for an answer that means nothing special on the hub. Without a valid token, the hub also
- * answers 401 for a repository that does not exist. */
-static const char *explain_hub_answer(const struct ica_hub *hub, long code, char *text, size_t size)
-{
-    if (code == 404) {
-        return "file, revision or repository not found";
-    }
-    if (code != 401 && code != 403) {
-        return NULL;
-    }
-    if (!hub->token[0]) {
-        return "the repository is gated or private, or does not exist: check its name, or accept "
-               "the model's licence on its page and set HF_TOKEN";
-    }
-    (void)snprintf(
-        text, size, "the repository is gated or private%s the token in %.200s",
-        hub->is_token_refused
-            ? ", or does not exist, and your token is invalid or expired: renew"
-            : " and your token has no access: accept the model's licence on its page, and check",
-        hub->token_source);
-    return text;
-}
-
-/* Names the proxy by its variable, whose value may hold a password. */
-static enum ica_status explain_proxy(const struct ica_transfer *transfer, long code,
-                                     struct ica_error *err)
-{
-    static const char *const variables[] = {"ALL_PROXY", "all_proxy", "HTTPS_PROXY", "https_proxy"};
-    const char *variable = "HTTPS_PROXY";
-    for (size_t i = 0; i < ICA_ARRAY_LEN(variables); i++) { /* libcurl prefers the last */
-        const char *value = getenv(variables[i]);
-        variable = value && *value ? variables[i] : variable;
-    }
-    return ica_error_set(
-        err, ICA_EUNAVAILABLE, "The proxy in %s returned %ld for %.200s: %s.", variable, code,
-        transfer->url,
-        code == 407 ? "it needs a valid login: give the proxy as http://USER:PASSWORD@HOST:PORT"
-                    : "it blocks or cannot reach the server");
-}
-
-static enum ica_status explain_answer(const struct ica_transfer *transfer, long code,
-                                      struct ica_error *err)
-{
-    const struct ica_hub *hub = &transfer->config->hub;
-    char text[sizeof err->text];
-    const char *on_hub = ica_hub_is_endpoint_url(hub, transfer->url)
-                             ? explain_hub_answer(hub, code, text, sizeof text)
-                             : NULL;
-    const char *meaning =
-        code == 401   ? "the file no longer exists or requires a login: check the URL in a browser"
-        : code == 403 ? "the file requires a login or accepting a licence: download it in a browser"
-        : code == 404 || code == 410 ? "the file no longer exists"
-        : code == 429                ? "too many requests: try again later"
-        : code >= 500                ? "server error: try again later"
-                                     : "unexpected response";
-    return ica_error_set(err, ICA_EUNAVAILABLE, "The server returned %ld for %.200s: %s.", code,
-                         transfer->url, on_hub ? on_hub : meaning);
-}
-
-static const char *explain_code(CURLcode code)
-{
-    switch (code) {
-    case CURLE_COULDNT_RESOLVE_HOST:
-    case CURLE_COULDNT_RESOLVE_PROXY:
-        return "cannot resolve the host name; check your network connection";
-    case CURLE_COULDNT_CONNECT:
-        return "cannot connect; if you are behind a proxy, set HTTPS_PROXY";
-    case CURLE_OPERATION_TIMEDOUT:
-        return "the connection timed out";
-    case CURLE_PEER_FAILED_VERIFICATION:
-    case CURLE_SSL_CONNECT_ERROR:
-    case CURLE_SSL_CACERT_BADFILE:
-        return "TLS verification failed; if a proxy uses its own certificate, set SSL_CERT_FILE";
-    case CURLE_TOO_MANY_REDIRECTS:
-        return "too many redirects";
-    case CURLE_UNSUPPORTED_PROTOCOL:
-        return "the server redirects to a URL that is not HTTPS";
-    case CURLE_PARTIAL_FILE:
-    case CURLE_RECV_ERROR:
-    case CURLE_GOT_NOTHING:
-        return "the connection was interrupted; the partial file is kept: pull again to resume";
-    default:
-        return NULL;
-    }
+    transfer->call.request = (struct ica_call_request){
+        .url = transfer->url,
+        .agent = config->agent,
+        .connect_s = config->probe_s ? config->probe_s : config->connect_s,
+        .silence_s = config->probe_s ? config->probe_s : config->silence_s,
+        /* Plain HTTP is for this machine only, and to a proxy that is another one. */
+        .is_direct = strncmp(transfer->url, "http:", 5) == 0,
+        .needs_tls = true,
+        .context = transfer,
+        .may_go_on = report_progress,
+    };
+    reset_headers(transfer);
+    transfer->after_status = (struct ica_retries){.max = config->n_retries,
+                                                  .first_wait_s = config->first_wait_s,
+                                                  .max_retry_after_s = MAX_WAIT_S,
+                                                  .log_area = "download"};
+    transfer->after_break = (struct ica_retries){.max = config->n_attempts - 1,
+                                                 .first_wait_s = config->first_wait_s,
+                                                 .max_retry_after_s = MAX_WAIT_S};
+    transfer->at_once = (struct ica_retries){.max = SIZE_MAX, .max_retry_after_s = MAX_WAIT_S};
 }
 
 /* The hub says when its limit ends as in `RateLimit: "api";r=0;t=55`. Returns 0 if it does not. */
-static double rate_limit_reset_s(CURL *curl)
+static double rate_limit_reset_s(const char *header)
 {
-#if CURL_AT_LEAST_VERSION(7, 84, 0)
-    struct curl_header *header;
-    if (curl_easy_header(curl, "RateLimit", 0, CURLH_HEADER, -1, &header) == CURLHE_OK) {
-        for (const char *at = strchr(header->value, ';'); at; at = strchr(at, ';')) {
-            at += strspn(at, "; ");
-            if (strncmp(at, "t=", 2) == 0) {
-                return (double)strtoul(at + 2, NULL, 10);
-            }
+    for (const char *at = strchr(header, ';'); at; at = strchr(at, ';')) {
+        at += strspn(at, "; ");
+        if (strncmp(at, "t=", 2) == 0) {
+            return (double)strtoul(at + 2, NULL, 10);
         }
     }
-#else
-    (void)curl;
-#endif
     return 0;
 }
 
 /* A server that was never reached is not tried again, so that an offline machine fails quickly. */
-static bool is_broken(const struct ica_transfer *transfer, CURLcode code)
+static bool is_broken(const struct ica_transfer *transfer)
 {
+    const struct ica_call_response *response = &transfer->call.response;
+    CURLcode code = response->code;
     bool is_unreachable = code == CURLE_OPERATION_TIMEDOUT || code == CURLE_COULDNT_CONNECT ||
                           code == CURLE_COULDNT_RESOLVE_HOST || code == CURLE_SSL_CONNECT_ERROR;
-    return code == CURLE_PARTIAL_FILE || code == CURLE_RECV_ERROR || code == CURLE_SEND_ERROR ||
-           code == CURLE_GOT_NOTHING || code == CURLE_HTTP2 || code == CURLE_HTTP2_STREAM ||
-           (is_unreachable && (transfer->began || transfer->most_bytes > 0));
+    bool was_reached = transfer->began || transfer->most_bytes > 0;
+    bool was_refused = response->status >= 400 || response->proxy_status >= 300;
+    return !was_refused && (ica_call_broke_off(&transfer->call) || (is_unreachable && was_reached));
 }
 
-enum ica_status ica_transfer_explain(struct ica_transfer *transfer, CURLcode code,
-                                     struct ica_error *err)
+struct ica_retries *ica_transfer_choose_retries(struct ica_transfer *transfer)
 {
-    long answer = 0;
-    long proxy_answer = 0;
-    curl_off_t retry_after_s = 0;
-    (void)curl_easy_getinfo(transfer->curl, CURLINFO_HTTP_CONNECTCODE, &proxy_answer);
-    (void)curl_easy_getinfo(transfer->curl, CURLINFO_RETRY_AFTER, &retry_after_s);
-    (void)curl_easy_getinfo(transfer->curl, CURLINFO_RESPONSE_CODE, &answer);
-    if (transfer->failure.status) {
-        return ica_error_set(err, transfer->failure.status, "%s", transfer->failure.text);
+    struct ica_call_response *response = &transfer->call.response;
+    struct ica_hub *hub = &transfer->config->hub;
+    if (response->status == 401 && sends_token(transfer)) {
+        /* The hub answers an expired token with 401 even for public files. */
+        ica_log(ICA_LOG_WARNING, "download", "The hub refused the token in %s; trying without it.",
+                hub->token_source);
+        hub->is_token_refused = true;
+        reset_headers(transfer);
+        return &transfer->at_once;
     }
-    if (code == CURLE_OUT_OF_MEMORY) {
-        return ica_error_nomem(err, "a download");
+    if (response->status == 429 && response->retry_after_s == 0) {
+        response->retry_after_s = rate_limit_reset_s(ica_call_header(&transfer->call, "RateLimit"));
     }
-    if (proxy_answer >= 300) {
-        return explain_proxy(transfer, proxy_answer, err);
+    if (ica_retry_status(response->status)) {
+        return &transfer->after_status;
     }
-    transfer->broke = is_broken(transfer, code);
-    if (code == CURLE_HTTP_RETURNED_ERROR) {
-        transfer->http_status = answer;
-        transfer->retry_after_s = answer == 429 && retry_after_s == 0
-                                      ? rate_limit_reset_s(transfer->curl)
-                                      : (double)retry_after_s;
-        return explain_answer(transfer, answer, err);
+    return is_broken(transfer) ? &transfer->after_break : NULL;
+}
+
+/* ---- Downloading ---- */
+
+/* Ask for the rest, where it is sure to be that of the same file. */
+static void ask_for_rest(struct ica_transfer *transfer)
+{
+    const struct ica_part_file *part = transfer->part;
+    bool is_sure = part->etag[0] || transfer->file->sha256[0];
+    transfer->resumed_at = is_sure ? part->size : 0;
+    transfer->began = false;
+    reset_headers(transfer);
+    if (transfer->resumed_at > 0) {
+        ica_call_add_header(&transfer->call, "Range: bytes=%llu-", (unsigned long long)part->size);
     }
-    const char *reason =
-        transfer->was_insecure ? explain_code(CURLE_UNSUPPORTED_PROTOCOL) : explain_code(code);
-    return ica_error_set(err, ICA_EUNAVAILABLE, "%.*s: %s.", MAX_URL_SHOWN, transfer->url,
-                         reason ? reason : curl_easy_strerror(code));
+    if (transfer->resumed_at > 0 && part->etag[0]) {
+        ica_call_add_header(&transfer->call, "If-Range: %s", part->etag);
+    }
+}
+
+static struct ica_retries *judge(void *context)
+{
+    struct ica_transfer *transfer = context;
+    struct ica_part_file *part = transfer->part;
+    struct ica_retries *retries = ica_transfer_choose_retries(transfer);
+    bool is_part_too_long = transfer->call.response.status == 416 && transfer->resumed_at > 0;
+    /* Only new bytes are progress: a server that cannot resume might send the same ones for ever.
+     */
+    bool made_progress = transfer->began && part->size > transfer->most_bytes;
+    if (is_part_too_long && ica_part_file_restart(part, "", NULL) == ICA_OK) {
+        retries = &transfer->at_once;
+    } else if (retries && made_progress) {
+        transfer->most_bytes = part->size;
+        transfer->after_break.n_used = transfer->after_status.n_used = 0;
+        retries = &transfer->at_once;
+    }
+    if (retries) {
+        ask_for_rest(transfer);
+    }
+    return retries;
 }
 
 enum ica_status ica_transfer_run(struct ica_transfer *transfer, struct ica_error *err)
 {
-    transfer->began = false;
-    CURLcode code = ica_transfer_open(transfer);
-    code = code ? code : set_callbacks(transfer);
-    code = code ? code : set_range(transfer);
-    if (code) {
-        ica_transfer_close(transfer);
-        return ica_error_nomem(err, "a download");
+    ica_transfer_prepare(transfer);
+    transfer->call.request.max_redirects = MAX_REDIRECTS;
+    transfer->call.request.receive = receive;
+    ask_for_rest(transfer);
+    ica_client_send(NULL, &transfer->call, judge);
+    enum ica_status status = ica_transfer_check_response(transfer, err);
+    if (!status && !transfer->began) { /* an answer without bytes */
+        status = begin_body(transfer, err);
     }
-    code = curl_easy_perform(transfer->curl);
-    enum ica_status status = ICA_OK;
-    if (code) {
-        status = ica_transfer_explain(transfer, code, err);
-    } else if (!transfer->began && begin_body(transfer)) { /* an answer without bytes */
-        status = ica_error_set(err, transfer->failure.status, "%s", transfer->failure.text);
-    }
-    ica_transfer_close(transfer);
+    ica_call_clear(&transfer->call);
     return status;
 }

@@ -3,7 +3,6 @@
  * (https://opentelemetry.io/docs/specs/otlp/#otlphttp). Pending spans are buffered as JSON. */
 #include "adapters/network/otlp/otlp_tracer.h"
 
-#include <curl/curl.h>
 #include <inttypes.h>
 #include <jansson.h>
 #include <pthread.h>
@@ -17,7 +16,7 @@
 #include "base/log.h"
 #include "base/random_id.h"
 #include "base/text.h"
-#include "support/curl/defaults.h"
+#include "support/curl/client.h"
 #include "support/curl/retry.h"
 
 /* ---- Messages ---- */
@@ -136,18 +135,20 @@ static enum ica_status otlp_append_span(struct ica_buffer *out, const struct ica
 
 /* ---- Recording ------------------------------------------------------------------------------- */
 
-#define AREA            "otlp"
-#define FLUSH_BYTES     (MAX_OTLP_BYTES / 4) /* a batch of this size is sent without delay */
-#define LAST_TIMEOUT_MS 2000                 /* timeout for sending at shutdown */
-#define MAX_ATTEMPTS    5
-#define FIRST_RETRY_S   1.0
-#define RANDOM_DIGITS   14 /* random digits at the end of a trace id (W3C Trace Context, level 2) */
+#define AREA             "otlp"
+#define FLUSH_BYTES      (MAX_OTLP_BYTES / 4) /* a batch of this size is sent without delay */
+#define LAST_TIMEOUT_MS  2000                 /* timeout for sending at shutdown */
+#define MAX_ANSWER_BYTES ((size_t)64 << 10)
+#define MAX_RETRIES      4
+#define FIRST_RETRY_S    1.0
+#define RANDOM_DIGITS    14 /* random digits at the end of a trace id (W3C Trace Context, level 2) */
 
 struct otlp_tracer {
     struct ica_tracer base;
     char *url;
-    char *head; /* start of each message; identifies this service */
-    struct curl_slist *headers;
+    char *head;           /* start of each message; identifies this service */
+    struct ica_call call; /* of the sending thread, as are `retries` */
+    struct ica_retries retries;
     double drop_share;
     bool follows_parent;
     uint32_t delay_ms;
@@ -189,74 +190,50 @@ static void record(struct ica_tracer *tracer, const struct ica_span *span)
 
 /* ---- Sending ---- */
 
-/* Discard the response body; only the status matters. */
-static size_t discard_body(char *bytes, size_t unit, size_t count, void *context)
+/* The statuses are those that the protocol calls retryable. */
+static struct ica_retries *judge(void *context)
 {
-    (void)bytes;
-    (void)context;
-    return unit * count;
+    struct otlp_tracer *self = context;
+    CURLcode code = self->call.response.code;
+    long status = self->call.response.status;
+    bool is_retryable = code == CURLE_COULDNT_CONNECT || code == CURLE_GOT_NOTHING ||
+                        status == 429 || status == 502 || status == 503 || status == 504;
+    return is_retryable ? &self->retries : NULL;
 }
 
-struct response {
-    long status; /* HTTP status; 0 if there was no response */
-    curl_off_t retry_after_s;
-};
-
-static CURLcode post(const struct otlp_tracer *self, const struct ica_buffer *body,
-                     uint32_t timeout_ms, struct response *response)
+/* When the program ends, an attempt may finish, but no retry is waited for. */
+static bool may_go_on(void *context)
 {
-    CURL *curl = curl_easy_init();
-    if (!curl) {
-        return CURLE_OUT_OF_MEMORY;
-    }
-    (void)curl_easy_setopt(curl, CURLOPT_FAILONERROR, 1L);
-    (void)curl_easy_setopt(curl, CURLOPT_TIMEOUT_MS, (long)timeout_ms);
-    (void)curl_easy_setopt(curl, CURLOPT_WRITEFUNCTION, discard_body);
-    (void)curl_easy_setopt(curl, CURLOPT_HTTPHEADER, self->headers);
-    (void)curl_easy_setopt(curl, CURLOPT_POSTFIELDSIZE_LARGE, (curl_off_t)body->size);
-    CURLcode code = ica_curl_set_defaults(curl, ica_curl_is_near(self->url));
-    code = code ? code : curl_easy_setopt(curl, CURLOPT_URL, self->url);
-    code = code ? code : curl_easy_setopt(curl, CURLOPT_POSTFIELDS, ica_buffer_text(body));
-    code = code ? code : curl_easy_perform(curl);
-    (void)curl_easy_getinfo(curl, CURLINFO_RESPONSE_CODE, &response->status);
-    (void)curl_easy_getinfo(curl, CURLINFO_RETRY_AFTER, &response->retry_after_s);
-    curl_easy_cleanup(curl);
-    return code;
-}
-
-static bool is_retryable(CURLcode code, const struct response *response)
-{
-    long status = response->status;
-    return code == CURLE_COULDNT_CONNECT || code == CURLE_GOT_NOTHING ||
-           ((status == 429 || status == 502 || status == 503 || status == 504) &&
-            (double)response->retry_after_s <= ICA_MAX_RETRY_AFTER_S);
-}
-
-/* False if the program ends meanwhile. */
-static bool pause_for(struct otlp_tracer *self, double seconds)
-{
-    const struct timespec deadline = ica_deadline_after((uint32_t)(seconds * 1000));
+    struct otlp_tracer *self = context;
     (void)pthread_mutex_lock(&self->mutex);
-    while (!self->is_closing &&
-           pthread_cond_timedwait(&self->changed, &self->mutex, &deadline) == 0) {
-    }
-    bool is_running = !self->is_closing;
+    bool is_closing = self->is_closing;
     (void)pthread_mutex_unlock(&self->mutex);
-    return is_running;
+    return !is_closing || self->call.state != ICA_CALL_WAITING;
 }
 
-static CURLcode post_with_retries(struct otlp_tracer *self, const struct ica_buffer *body,
-                                  uint32_t timeout_ms)
+/* NULL if the collector took the message, else the reason. */
+static const char *post(struct otlp_tracer *self, const struct ica_buffer *body,
+                        uint32_t timeout_ms)
 {
-    for (size_t attempt = 1;; attempt++) {
-        struct response response = {0};
-        CURLcode code = post(self, body, timeout_ms, &response);
-        if (!is_retryable(code, &response) || attempt == MAX_ATTEMPTS ||
-            !pause_for(self, ica_retry_delay_s(FIRST_RETRY_S, attempt, body->size,
-                                               (double)response.retry_after_s))) {
-            return code;
-        }
+    self->call.request = (struct ica_call_request){
+        .url = self->url,
+        .body = body->data,
+        .body_size = body->size,
+        .timeout_ms = timeout_ms,
+        .max_answer_bytes = MAX_ANSWER_BYTES,
+        .is_direct = ica_url_is_near(self->url),
+        .context = self,
+        .may_go_on = may_go_on,
+    };
+    self->retries = (struct ica_retries){.max = MAX_RETRIES,
+                                         .first_wait_s = FIRST_RETRY_S,
+                                         .max_retry_after_s = ICA_MAX_RETRY_AFTER_S};
+    ica_client_send(NULL, &self->call, judge);
+    const struct ica_call_response *response = &self->call.response;
+    if (response->status / 100 == 2) {
+        return NULL;
     }
+    return curl_easy_strerror(response->status ? CURLE_HTTP_RETURNED_ERROR : response->code);
 }
 
 static void send_spans(struct otlp_tracer *self, struct ica_buffer *spans, uint32_t timeout_ms)
@@ -264,13 +241,12 @@ static void send_spans(struct otlp_tracer *self, struct ica_buffer *spans, uint3
     static atomic_long last_warning;
     struct ica_buffer body = {.max_bytes = 2 * MAX_OTLP_BYTES};
     spans->size--; /* the last comma */
-    CURLcode code = ica_buffer_printf(&body, NULL, "%s%.*s" OTLP_END, self->head, (int)spans->size,
-                                      ica_buffer_text(spans))
-                        ? CURLE_OUT_OF_MEMORY
-                        : post_with_retries(self, &body, timeout_ms);
-    if (code && ica_log_is_due(&last_warning)) {
+    enum ica_status status = ica_buffer_printf(&body, NULL, "%s%.*s" OTLP_END, self->head,
+                                               (int)spans->size, ica_buffer_text(spans));
+    const char *reason = status ? "Out of memory" : post(self, &body, timeout_ms);
+    if (reason && ica_log_is_due(&last_warning)) {
         ica_log(ICA_LOG_WARNING, AREA, "dropping spans: cannot send them to the collector: %s",
-                curl_easy_strerror(code));
+                reason);
     }
     ica_buffer_clear(&body);
     ica_buffer_clear(spans);
@@ -300,16 +276,10 @@ static void *sender_main(void *argument)
 
 /* ---- Opening ---- */
 
-static bool add_header(void *context, const char *name, const char *value)
+static bool add_header(void *call, const char *name, const char *value)
 {
-    struct curl_slist **headers = context;
-    struct ica_buffer line = {.max_bytes = 8192};
-    bool good =
-        !value[strcspn(value, "\r\n")] && !ica_buffer_printf(&line, NULL, "%s: %s", name, value);
-    struct curl_slist *longer = good ? curl_slist_append(*headers, ica_buffer_text(&line)) : NULL;
-    *headers = longer ? longer : *headers;
-    ica_buffer_clear(&line);
-    return longer != NULL;
+    ica_call_add_header(call, "%s: %s", name, value);
+    return !strpbrk(value, "\r\n");
 }
 
 static void destroy(struct ica_tracer *tracer)
@@ -325,11 +295,10 @@ static void destroy(struct ica_tracer *tracer)
     (void)pthread_cond_destroy(&self->changed);
     (void)pthread_mutex_destroy(&self->mutex);
     ica_buffer_clear(&self->spans);
-    curl_slist_free_all(self->headers);
+    ica_call_clear(&self->call);
     free(self->head);
     free(self->url);
     free(self);
-    curl_global_cleanup();
 }
 
 static const struct ica_tracer_ops ops = {.record = record, .destroy = destroy};
@@ -339,8 +308,7 @@ enum ica_status ica_otlp_tracer_open(struct ica_tracer **out, const struct ica_o
 {
     *out = NULL;
     struct otlp_tracer *self = calloc(1, sizeof *self);
-    if (!self || curl_global_init(CURL_GLOBAL_DEFAULT)) {
-        free(self);
+    if (!self) {
         return ica_error_nomem(err, "the tracer");
     }
     self->base.ops = &ops;
@@ -354,8 +322,8 @@ enum ica_status ica_otlp_tracer_open(struct ica_tracer **out, const struct ica_o
     (void)ica_condition_init(&self->changed);
     ica_buffer_init(&self->spans, MAX_OTLP_BYTES);
     bool good = self->url && self->head &&
-                add_header(&self->headers, "Content-Type", "application/json") &&
-                otlp_read_pairs(config->headers, add_header, &self->headers);
+                add_header(&self->call, "Content-Type", "application/json") &&
+                otlp_read_pairs(config->headers, add_header, &self->call);
     self->has_thread = good && pthread_create(&self->thread, NULL, sender_main, self) == 0;
     if (!self->has_thread) {
         destroy(&self->base);

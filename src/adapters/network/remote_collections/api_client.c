@@ -1,27 +1,24 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* A JSON client for another server's HTTP API, on one reused libcurl connection. */
+/* A JSON client for another server's HTTP API, on one reused connection. */
 #include "adapters/network/remote_collections/api_client.h"
 
-#include <curl/curl.h>
 #include <pthread.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/memory.h"
 #include "base/text.h"
-#include "support/curl/defaults.h"
+#include "support/curl/client.h"
 
 #define MAX_RESPONSE_BYTES ((size_t)1 << 30)
-#define CONNECT_TIMEOUT_MS 10000L
-#define STALL_TIMEOUT_S    60L /* a request fails after this long without data */
-#define HTTP_BAD_REQUEST   400
+#define CONNECT_TIMEOUT_S  10
+#define STALL_TIMEOUT_S    60 /* a request fails after this long without data */
 
 struct ica_api_client {
-    char *url;           /* base URL, without a trailing slash */
-    char *authorization; /* the header; owned; NULL = there is no key */
-    CURL *curl;
-    pthread_mutex_t mutex; /* guards the reused connection */
+    char *url;             /* base URL, without a trailing slash */
+    char *key;             /* "" for none */
+    pthread_mutex_t mutex; /* guards `http` */
+    struct ica_client http;
 };
 
 /* ---- One request ----------------------------------------------------------------------------- */
@@ -33,47 +30,23 @@ struct request {
     int64_t revision;
 };
 
-static size_t receive(char *bytes, size_t unit, size_t count, void *context)
+static enum ica_status receive(void *out, const void *bytes, size_t size, struct ica_error *err)
 {
-    return ica_buffer_append(context, bytes, unit * count, NULL) ? 0 : unit * count;
+    return ica_buffer_append(out, bytes, size, err);
 }
 
-/* NULL if memory is short: a request must never go out without one of its headers. */
-static struct curl_slist *make_headers(const struct ica_api_client *client,
-                                       const struct request *request)
+static void add_headers(struct ica_call *call, const char *key, const struct request *request)
 {
-    char match[64];
-    (void)snprintf(match, sizeof match, "If-Match: \"%016llx\"",
-                   (unsigned long long)request->revision);
-    const char *const lines[] = {client->authorization,
-                                 request->body ? "Content-Type: application/json" : NULL,
-                                 request->revision ? match : NULL};
-    struct curl_slist *headers = curl_slist_append(NULL, "Expect:");
-    for (size_t i = 0; i < ICA_ARRAY_LEN(lines) && headers; i++) {
-        if (lines[i] && !curl_slist_append(headers, lines[i])) {
-            curl_slist_free_all(headers);
-            headers = NULL;
-        }
+    ica_call_add_header(call, "Expect:");
+    if (*key) {
+        ica_call_add_header(call, "Authorization: Bearer %s", key);
     }
-    return headers;
-}
-
-static void set_options(CURL *curl, const char *url, const char *method, const char *body,
-                        struct curl_slist *headers, struct ica_buffer *answer)
-{
-    curl_easy_reset(curl); /* keeps the connection open */
-    (void)curl_easy_setopt(curl, CURLOPT_URL, url);
-    (void)ica_curl_set_defaults(curl, false);
-    (void)curl_easy_setopt(curl, CURLOPT_CONNECTTIMEOUT_MS, CONNECT_TIMEOUT_MS);
-    (void)curl_easy_setopt(curl, CURLOPT_LOW_SPEED_LIMIT, 1L);
-    (void)curl_easy_setopt(curl, CURLOPT_LOW_SPEED_TIME, STALL_TIMEOUT_S);
-    (void)curl_easy_setopt(curl, CURLOPT_HTTPHEADER, headers);
-    (void)curl_easy_setopt(curl, CURLOPT_WRITEFUNCTION, receive);
-    (void)curl_easy_setopt(curl, CURLOPT_WRITEDATA, answer);
-    if (body) {
-        (void)curl_easy_setopt(curl, CURLOPT_POSTFIELDS, body);
+    if (request->body) {
+        ica_call_add_header(call, "Content-Type: application/json");
     }
-    (void)curl_easy_setopt(curl, CURLOPT_CUSTOMREQUEST, method);
+    if (request->revision) {
+        ica_call_add_header(call, "If-Match: \"%016llx\"", (unsigned long long)request->revision);
+    }
 }
 
 static enum ica_status status_from_http(long http)
@@ -95,11 +68,19 @@ static enum ica_status status_from_http(long http)
     }
 }
 
-/* Turn an error response into a status and a message. */
-static enum ica_status error_from_response(const struct ica_api_client *client, long http,
-                                           const struct ica_buffer *answer, struct ica_error *err)
+static enum ica_status check_response(const struct ica_api_client *client,
+                                      const struct ica_call_response *response,
+                                      struct ica_error *err)
 {
-    json_t *problem = json_loadb(ica_buffer_text(answer), answer->size, 0, NULL);
+    long http = response->status;
+    if (response->code) {
+        return ica_error_set(err, ICA_EBUSY, "Cannot reach %.200s: %s.", client->url,
+                             curl_easy_strerror(response->code));
+    }
+    if (http / 100 == 2) {
+        return ICA_OK;
+    }
+    json_t *problem = json_loads(ica_buffer_text(&response->answer), 0, NULL);
     const char *detail = json_string_value(json_object_get(problem, "detail"));
     enum ica_status status =
         detail ? ica_error_set(err, status_from_http(http), "%s", detail)
@@ -111,33 +92,36 @@ static enum ica_status error_from_response(const struct ica_api_client *client, 
     return status;
 }
 
+/* Nothing is retried: a change may have been made although its response was lost. */
 static enum ica_status perform(struct ica_api_client *client, const struct request *request,
-                               struct ica_buffer *answer, struct ica_error *err)
+                               struct ica_buffer *out, struct ica_error *err)
 {
     char *url = NULL;
     char *body = request->body ? json_dumps(request->body, JSON_COMPACT) : NULL;
-    struct curl_slist *headers = make_headers(client, request);
-    if (!headers || (request->body && !body) ||
-        asprintf(&url, "%s%s", client->url, request->path) < 0) {
+    if ((request->body && !body) || asprintf(&url, "%s%s", client->url, request->path) < 0) {
         free(body);
-        curl_slist_free_all(headers);
         return ica_error_nomem(err, "a request");
     }
-
-    long http = 0;
+    struct ica_call call = {.request = {
+                                .url = url,
+                                .method = request->method,
+                                .body = body,
+                                .body_size = body ? strlen(body) : 0,
+                                .connect_s = CONNECT_TIMEOUT_S,
+                                .silence_s = STALL_TIMEOUT_S,
+                                .max_answer_bytes = out->max_bytes,
+                                .context = out,
+                                .receive = receive,
+                            }};
+    add_headers(&call, client->key, request);
     (void)pthread_mutex_lock(&client->mutex);
-    set_options(client->curl, url, request->method, body, headers, answer);
-    CURLcode code = curl_easy_perform(client->curl);
-    (void)curl_easy_getinfo(client->curl, CURLINFO_RESPONSE_CODE, &http);
+    ica_client_send(&client->http, &call, NULL);
     (void)pthread_mutex_unlock(&client->mutex);
+    enum ica_status status = check_response(client, &call.response, err);
+    ica_call_clear(&call);
     free(url);
     free(body);
-    curl_slist_free_all(headers);
-    if (code != CURLE_OK) {
-        return ica_error_set(err, ICA_EBUSY, "Cannot reach %.200s: %s.", client->url,
-                             curl_easy_strerror(code));
-    }
-    return http >= HTTP_BAD_REQUEST ? error_from_response(client, http, answer, err) : ICA_OK;
+    return status;
 }
 
 enum ica_status ica_api_client_ask(struct ica_api_client *client, const char *method,
@@ -175,14 +159,12 @@ enum ica_status ica_api_client_open(struct ica_api_client **out, const char *url
                              url);
     }
     struct ica_api_client *client = calloc(1, sizeof *client);
-    bool has_key = true;
     if (client) {
         (void)pthread_mutex_init(&client->mutex, NULL);
         client->url = ica_text_copy(url);
-        has_key = !*key || asprintf(&client->authorization, "Authorization: Bearer %s", key) >= 0;
-        client->curl = curl_global_init(CURL_GLOBAL_DEFAULT) ? NULL : curl_easy_init();
+        client->key = ica_text_copy(key);
     }
-    if (!client || !client->url || !has_key || !client->curl) {
+    if (!client || !client->url || !client->key) {
         ica_api_client_close(client);
         return ica_error_nomem(err, "the HTTP client");
     }
@@ -202,12 +184,12 @@ const char *ica_api_client_url(const struct ica_api_client *client)
 void ica_api_client_close(struct ica_api_client *client)
 {
     if (client) {
-        curl_easy_cleanup(client->curl);
+        ica_client_clear(&client->http);
         (void)pthread_mutex_destroy(&client->mutex);
-        if (client->authorization) {
-            explicit_bzero(client->authorization, strlen(client->authorization));
+        if (client->key) {
+            explicit_bzero(client->key, strlen(client->key));
         }
-        free(client->authorization);
+        free(client->key);
         free(client->url);
         free(client);
     }

@@ -4,52 +4,47 @@
 #include "adapters/stores/s3/s3_client.h"
 
 #include <assert.h>
+#include <nettle/base64.h>
 #include <nettle/md5.h>
 #include <pthread.h>
 #include <stdatomic.h>
 #include <stdlib.h>
 #include <string.h>
-#include <unistd.h>
 
 #include "adapters/stores/s3/s3_credentials.h"
-#include "base/base64.h"
 #include "base/log.h"
 #include "base/percent_encoding.h"
-#include "support/curl/defaults.h"
+#include "support/curl/client.h"
 #include "support/curl/retry.h"
 
 /* Older versions of libcurl sign neither the payload hash that S3 requires nor a session token. */
 #define MIN_CURL_VERSION  0x075700
-#define MAX_IDLE_HANDLES  32
-#define MAX_ATTEMPTS      7 /* about 13 s of waiting */
+#define MAX_IDLE_CLIENTS  32
+#define MAX_RETRIES       6 /* about 13 s of waiting */
 #define MAX_TIMEOUTS      2
 #define FIRST_DELAY_S     0.2
-#define CONNECT_TIMEOUT_S 10L
-#define STALL_TIMEOUT_S   30L
+#define CONNECT_TIMEOUT_S 10
+#define STALL_TIMEOUT_S   30
 #define MAX_URL_BYTES     ((size_t)32 << 10)
-#define MAX_HEADER_BYTES  ((size_t)32 << 10)
 #define MAX_FAILURE_BYTES ((size_t)64 << 10)
 #define MAX_PAGE_BYTES    ((size_t)16 << 20)
 #define EMPTY_SHA256      "e3b0c44298fc1c149afbf4c8996fb92427ae41e4649b934ca495991b7852b855"
 
-#define SET(option, value) code = code ? code : curl_easy_setopt(curl, option, value)
-
 struct ica_s3_client {
     struct ica_s3_address address;
-    char signature[96]; /* for CURLOPT_AWS_SIGV4 */
+    char signature[96]; /* its scope */
     struct ica_s3_credentials credentials;
     bool is_direct;
     struct ica_s3_client *witness; /* NULL unless outages are reported */
     atomic_bool is_stalled;        /* The last request timed out. */
     atomic_size_t n_active;
-    atomic_size_t n_requests; /* varies the back-off */
-    atomic_bool is_down;      /* retries failed, and are skipped until the server responds again */
-    pthread_mutex_t mutex;    /* guards what follows */
+    atomic_bool is_down;   /* retries failed, and are skipped until the server responds again */
+    pthread_mutex_t mutex; /* guards what follows */
     enum ica_status outage;
     /* If a missing permission caused the outage, only this operation can end it. */
     const char *denied;
-    char withheld[ICA_S3_KEY_SIZE]; /* the last key that was logged as such */
-    CURL *idle[MAX_IDLE_HANDLES];   /* Each keeps its connection. */
+    char withheld[ICA_S3_KEY_SIZE];           /* the last key that was logged as such */
+    struct ica_client idle[MAX_IDLE_CLIENTS]; /* Each keeps its connection. */
     size_t n_idle;
 };
 
@@ -64,36 +59,35 @@ struct request {
     struct ica_buffer *out;
 };
 
-/* One attempt at a request. */
-struct attempt {
-    CURL *curl;
+/* The attempts at one request. */
+struct exchange {
+    struct ica_s3_client *client;
+    struct ica_call call;
+    struct ica_retries retries;
+    size_t n_timeouts;
     struct ica_buffer *out;
-    struct ica_buffer failure; /* the body, unless the status is 200 */
-    struct ica_error write_error;
-    CURLcode code;
-    long http_status;
-    curl_off_t retry_after_s;
+    size_t size_before; /* of `out` */
 };
 
-static CURL *acquire_handle(struct ica_s3_client *client)
+static struct ica_client acquire_connection(struct ica_s3_client *client)
 {
     (void)pthread_mutex_lock(&client->mutex);
-    CURL *curl = client->n_idle ? client->idle[--client->n_idle] : NULL;
+    struct ica_client http =
+        client->n_idle ? client->idle[--client->n_idle] : (struct ica_client){0};
     (void)pthread_mutex_unlock(&client->mutex);
-    return curl ? curl : curl_easy_init();
+    return http;
 }
 
-static void release_handle(struct ica_s3_client *client, CURL *curl)
+static void release_connection(struct ica_s3_client *client, struct ica_client *http)
 {
-    curl_easy_reset(curl);
     (void)pthread_mutex_lock(&client->mutex);
-    bool has_room = client->n_idle < MAX_IDLE_HANDLES;
+    bool has_room = client->n_idle < MAX_IDLE_CLIENTS;
     if (has_room) {
-        client->idle[client->n_idle++] = curl;
+        client->idle[client->n_idle++] = *http;
     }
     (void)pthread_mutex_unlock(&client->mutex);
     if (!has_room) {
-        curl_easy_cleanup(curl);
+        ica_client_clear(http);
     }
 }
 
@@ -125,87 +119,46 @@ static bool write_url(struct ica_buffer *url, const struct ica_s3_address *addre
            append_encoded(url, "", request->start, false);
 }
 
-static bool add_header(struct curl_slist **headers, const char *name, const char *value)
-{
-    struct ica_buffer line = {.max_bytes = MAX_HEADER_BYTES};
-    struct curl_slist *longer = ica_buffer_printf(&line, NULL, "%s: %s", name, value)
-                                    ? NULL
-                                    : curl_slist_append(*headers, ica_buffer_text(&line));
-    ica_buffer_clear(&line);
-    *headers = longer ? longer : *headers;
-    return longer != NULL;
-}
-
 /* Not every server checks the signed SHA-256 against the content: SeaweedFS does not. */
-static bool add_md5(struct curl_slist **headers, const struct request *request)
+static void add_md5(struct ica_call *call, const struct request *request)
 {
     struct md5_ctx md5;
     uint8_t digest[MD5_DIGEST_SIZE];
-    struct ica_buffer text = {.max_bytes = MAX_HEADER_BYTES};
+    char text[BASE64_ENCODE_RAW_LENGTH(MD5_DIGEST_SIZE)];
     md5_init(&md5);
     md5_update(&md5, request->size, request->bytes);
     md5_digest(&md5, sizeof digest, digest);
-    bool is_added = !ica_base64_append(&text, digest, sizeof digest, NULL) &&
-                    add_header(headers, "Content-MD5", ica_buffer_text(&text));
-    ica_buffer_clear(&text);
-    return is_added;
+    base64_encode_raw(text, sizeof digest, digest);
+    ica_call_add_header(call, "Content-MD5: %.*s", (int)sizeof text, text);
 }
 
-static bool write_headers(struct curl_slist **headers, const char *token,
-                          const struct request *request)
+static void add_headers(struct ica_call *call, const char *token, const struct request *request)
 {
-    return add_header(headers, "x-amz-content-sha256",
-                      request->bytes ? request->sha256 : EMPTY_SHA256) &&
-           (!*token || add_header(headers, "x-amz-security-token", token)) &&
-           (!request->bytes || (add_header(headers, "Content-Type", "application/octet-stream") &&
-                                add_md5(headers, request)));
-}
-
-static size_t receive(char *bytes, size_t size, size_t n, void *context)
-{
-    struct attempt *attempt = context;
-    long http_status = 0;
-    (void)curl_easy_getinfo(attempt->curl, CURLINFO_RESPONSE_CODE, &http_status);
-    if (http_status == 200 && attempt->out) {
-        return ica_buffer_append(attempt->out, bytes, size * n, &attempt->write_error) ? 0
-                                                                                       : size * n;
-    }
-    return ica_buffer_append(&attempt->failure, bytes, size * n, NULL) ? 0 : size * n;
-}
-
-static CURLcode set_up(CURL *curl, const struct ica_s3_client *client, const struct ica_s3_key *key,
-                       const struct request *request, const char *url, struct curl_slist *headers)
-{
-    CURLcode code = ica_curl_set_defaults(curl, client->is_direct);
-    SET(CURLOPT_URL, url);
-    SET(CURLOPT_CUSTOMREQUEST, request->method);
-    SET(CURLOPT_HTTPHEADER, headers);
-    SET(CURLOPT_AWS_SIGV4, client->signature);
-    SET(CURLOPT_USERNAME, key->id);
-    SET(CURLOPT_PASSWORD, key->secret);
-    SET(CURLOPT_CONNECTTIMEOUT, CONNECT_TIMEOUT_S);
-    SET(CURLOPT_LOW_SPEED_LIMIT, 1L);
-    SET(CURLOPT_LOW_SPEED_TIME, STALL_TIMEOUT_S);
-    SET(CURLOPT_WRITEFUNCTION, receive);
-    if (client->address.ca_bundle) {
-        SET(CURLOPT_CAINFO, client->address.ca_bundle);
+    ica_call_add_header(call, "x-amz-content-sha256: %s",
+                        request->bytes ? request->sha256 : EMPTY_SHA256);
+    if (*token) {
+        ica_call_add_header(call, "x-amz-security-token: %s", token);
     }
     if (request->bytes) {
-        SET(CURLOPT_POSTFIELDSIZE_LARGE, (curl_off_t)request->size);
-        SET(CURLOPT_POSTFIELDS, request->bytes);
+        ica_call_add_header(call, "Content-Type: application/octet-stream");
+        add_md5(call, request);
     }
-    return code;
 }
 
 /* ---- Sending it ---- */
 
-static bool is_transient(CURLcode code)
+static enum ica_status receive(void *context, const void *bytes, size_t size, struct ica_error *err)
 {
-    return code == CURLE_COULDNT_RESOLVE_HOST || code == CURLE_COULDNT_RESOLVE_PROXY ||
-           code == CURLE_COULDNT_CONNECT || code == CURLE_OPERATION_TIMEDOUT ||
-           code == CURLE_SEND_ERROR || code == CURLE_RECV_ERROR || code == CURLE_GOT_NOTHING ||
-           code == CURLE_PARTIAL_FILE || code == CURLE_SSL_CONNECT_ERROR || code == CURLE_HTTP2 ||
-           code == CURLE_HTTP2_STREAM;
+    struct exchange *exchange = context;
+    return ica_buffer_append(exchange->out, bytes, size, err);
+}
+
+static bool is_transient(const struct ica_call *call)
+{
+    CURLcode code = call->response.code;
+    return ica_call_broke_off(call) || code == CURLE_COULDNT_RESOLVE_HOST ||
+           code == CURLE_COULDNT_RESOLVE_PROXY || code == CURLE_COULDNT_CONNECT ||
+           code == CURLE_OPERATION_TIMEDOUT || code == CURLE_SSL_CONNECT_ERROR;
 }
 
 /* ICA_EBUSY is temporary. ICA_EDENIED and ICA_EIO are faults of the configuration, as is every
@@ -231,79 +184,79 @@ static enum ica_status status_from_http(long http_status, const char *code)
     return http_status == 401 || http_status == 403 ? ICA_EDENIED : ICA_EIO;
 }
 
-static enum ica_status describe_failure(const struct attempt *attempt, struct ica_error *err)
+static enum ica_status describe_failure(const struct ica_call *call, struct ica_error *err)
 {
-    if (attempt->write_error.status) {
-        return ica_error_set(err, attempt->write_error.status, "%s", attempt->write_error.text);
+    const struct ica_call_response *response = &call->response;
+    if (response->failure.status) {
+        return ica_error_set(err, response->failure.status, "%s", response->failure.text);
     }
-    if (attempt->code) {
-        return ica_error_set(err, is_transient(attempt->code) ? ICA_EBUSY : ICA_EIO, "%s.",
-                             curl_easy_strerror(attempt->code));
+    if (response->code) {
+        return ica_error_set(err, is_transient(call) ? ICA_EBUSY : ICA_EIO, "%s.",
+                             curl_easy_strerror(response->code));
     }
-    if (attempt->http_status / 100 == 2) {
+    if (response->status / 100 == 2) {
         return ICA_OK;
     }
-    const struct ica_s3_failure failure = ica_s3_parse_failure(&attempt->failure);
-    return ica_error_set(err, status_from_http(attempt->http_status, failure.code),
-                         "HTTP %ld %s%s%s%s", attempt->http_status, failure.code,
-                         *failure.message ? ": " : "", failure.message,
-                         attempt->http_status / 100 == 3 ? " Check AWS_REGION." : "");
+    const struct ica_s3_failure failure = ica_s3_parse_failure(&response->answer);
+    return ica_error_set(err, status_from_http(response->status, failure.code), "HTTP %ld %s%s%s%s",
+                         response->status, failure.code, *failure.message ? ": " : "",
+                         failure.message, response->status / 100 == 3 ? " Check AWS_REGION." : "");
 }
 
-static enum ica_status try_once(struct attempt *attempt, struct ica_error *err)
+static struct ica_retries *judge(void *context)
 {
-    CURL *curl = attempt->curl;
-    CURLcode code = CURLE_OK;
-    size_t size_before = attempt->out ? attempt->out->size : 0;
-    ica_buffer_init(&attempt->failure, MAX_FAILURE_BYTES);
-    SET(CURLOPT_WRITEDATA, attempt);
-    attempt->code = code ? code : curl_easy_perform(curl);
-    (void)curl_easy_getinfo(curl, CURLINFO_RESPONSE_CODE, &attempt->http_status);
-    (void)curl_easy_getinfo(curl, CURLINFO_RETRY_AFTER, &attempt->retry_after_s);
-    enum ica_status status = describe_failure(attempt, err);
-    if (status && attempt->out && attempt->out->data) {
-        attempt->out->size = size_before;
-        attempt->out->data[size_before] = 0;
+    struct exchange *exchange = context;
+    struct ica_buffer *out = exchange->out;
+    enum ica_status status = describe_failure(&exchange->call, NULL);
+    if (status && out && out->data) {
+        out->size = exchange->size_before;
+        out->data[out->size] = 0;
     }
-    ica_buffer_clear(&attempt->failure);
-    return status;
-}
-
-static enum ica_status try_with_retries(struct ica_s3_client *client, CURL *curl,
-                                        struct ica_buffer *out, struct ica_error *err)
-{
-    size_t who = (size_t)getpid() + atomic_fetch_add(&client->n_requests, 1);
-    size_t n_timeouts = 0;
-    for (size_t n = 1;; n++) {
-        struct attempt attempt = {.curl = curl, .out = out};
-        enum ica_status status = try_once(&attempt, err);
-        n_timeouts += attempt.code == CURLE_OPERATION_TIMEDOUT;
-        if (status != ICA_EBUSY || n == MAX_ATTEMPTS || n_timeouts == MAX_TIMEOUTS ||
-            (double)attempt.retry_after_s > ICA_MAX_BACKOFF_S || atomic_load(&client->is_down)) {
-            atomic_store(&client->is_down, status == ICA_EBUSY);
-            atomic_store(&client->is_stalled, attempt.code == CURLE_OPERATION_TIMEDOUT);
-            return status;
-        }
-        double delay_s = ica_retry_delay_s(FIRST_DELAY_S, n, who, (double)attempt.retry_after_s);
-        (void)usleep((useconds_t)(delay_s * 1e6));
-    }
+    exchange->n_timeouts += exchange->call.response.code == CURLE_OPERATION_TIMEDOUT;
+    bool is_hopeless =
+        exchange->n_timeouts == MAX_TIMEOUTS || atomic_load(&exchange->client->is_down);
+    return status == ICA_EBUSY && !is_hopeless ? &exchange->retries : NULL;
 }
 
 static enum ica_status send_signed(struct ica_s3_client *client, const struct ica_s3_key *key,
                                    const struct request *request, struct ica_error *err)
 {
     struct ica_buffer url = {.max_bytes = MAX_URL_BYTES};
-    struct curl_slist *headers = NULL;
-    CURL *curl = acquire_handle(client);
-    bool is_ready = write_url(&url, &client->address, request) &&
-                    write_headers(&headers, key->token, request) &&
-                    !set_up(curl, client, key, request, ica_buffer_text(&url), headers);
-    enum ica_status status = is_ready ? try_with_retries(client, curl, request->out, err)
-                                      : ica_error_nomem(err, "an S3 request");
-    if (curl) {
-        release_handle(client, curl);
+    if (!write_url(&url, &client->address, request)) {
+        ica_buffer_clear(&url);
+        return ica_error_nomem(err, "an S3 request");
     }
-    curl_slist_free_all(headers);
+    struct exchange exchange = {
+        .client = client,
+        .retries = {.max = MAX_RETRIES,
+                    .first_wait_s = FIRST_DELAY_S,
+                    .max_retry_after_s = ICA_MAX_BACKOFF_S},
+        .out = request->out,
+        .size_before = request->out ? request->out->size : 0,
+    };
+    struct ica_call *call = &exchange.call;
+    call->request = (struct ica_call_request){
+        .url = ica_buffer_text(&url),
+        .method = request->method,
+        .body = request->bytes,
+        .body_size = request->size,
+        .aws_signature = {client->signature, key->id, key->secret},
+        .connect_s = CONNECT_TIMEOUT_S,
+        .silence_s = STALL_TIMEOUT_S,
+        .max_answer_bytes = MAX_FAILURE_BYTES,
+        .is_direct = client->is_direct,
+        .ca_bundle = client->address.ca_bundle,
+        .context = &exchange,
+        .receive = request->out ? receive : NULL,
+    };
+    add_headers(call, key->token, request);
+    struct ica_client http = acquire_connection(client);
+    ica_client_send(&http, call, judge);
+    release_connection(client, &http);
+    enum ica_status status = describe_failure(call, err);
+    atomic_store(&client->is_down, status == ICA_EBUSY);
+    atomic_store(&client->is_stalled, call->response.code == CURLE_OPERATION_TIMEDOUT);
+    ica_call_clear(call);
     ica_buffer_clear(&url);
     return status;
 }
@@ -530,13 +483,12 @@ enum ica_status ica_s3_client_open(struct ica_s3_client **out, const char *url,
         return status;
     }
     struct ica_s3_client *client = calloc(1, sizeof *client);
-    if (!client || curl_global_init(CURL_GLOBAL_DEFAULT)) {
-        free(client);
+    if (!client) {
         return ica_error_nomem(err, "the S3 client");
     }
     client->address = address;
     ica_s3_credentials_init(&client->credentials, &client->address);
-    client->is_direct = ica_curl_is_near(address.endpoint);
+    client->is_direct = ica_url_is_near(address.endpoint);
     (void)snprintf(client->signature, sizeof client->signature, "aws:amz:%s:s3", address.region);
     (void)pthread_mutex_init(&client->mutex, NULL);
     *out = client;
@@ -549,12 +501,11 @@ static void destroy(struct ica_s3_client *client)
         return;
     }
     for (size_t i = 0; i < client->n_idle; i++) {
-        curl_easy_cleanup(client->idle[i]);
+        ica_client_clear(&client->idle[i]);
     }
     ica_s3_credentials_clear(&client->credentials);
     (void)pthread_mutex_destroy(&client->mutex);
     free(client);
-    curl_global_cleanup();
 }
 
 void ica_s3_client_close(struct ica_s3_client *client)

@@ -11,7 +11,7 @@
 #include "base/file_io.h"
 #include "base/helper.h"
 #include "base/log.h"
-#include "support/curl/defaults.h"
+#include "support/curl/client.h"
 
 #define TIMEOUT_S   10
 #define MIN_PAUSE_S 1  /* shortest interval between renewals */
@@ -20,14 +20,13 @@
 #define URL_SIZE    2048
 #define ECS_AGENT   "http://169.254.170.2/"
 
-#define SET(option, value) code = code ? code : curl_easy_setopt(curl, option, value)
-
 /* One search for a key, and what has to be freed after it. */
 struct lookup {
     const struct ica_s3_address *address;
     struct ica_s3_profile profile;
     struct ica_buffer token;
-    struct ica_buffer request;
+    struct ica_buffer form;
+    struct ica_call call;
     struct ica_buffer response;
     struct ica_s3_key key;
 };
@@ -49,40 +48,29 @@ static void parse_json(struct lookup *lookup)
     json_decref(object);
 }
 
-static size_t receive(char *bytes, size_t size, size_t n, void *response)
-{
-    return ica_buffer_append(response, bytes, size * n, NULL) ? 0 : size * n;
-}
-
-/* POST the `form`, or GET if it is NULL. */
+/* POST the form, or GET if there is none. */
 static enum ica_status send_request(struct lookup *lookup, const char *url, bool is_direct,
-                                    struct curl_slist *headers, const char *form,
                                     struct ica_error *err)
 {
-    long http_status = 0;
-    CURL *curl = curl_easy_init();
-    CURLcode code = ica_curl_set_defaults(curl, is_direct);
-    SET(CURLOPT_URL, url);
-    SET(CURLOPT_HTTPHEADER, headers);
-    SET(CURLOPT_TIMEOUT, (long)TIMEOUT_S);
-    SET(CURLOPT_WRITEFUNCTION, receive);
-    SET(CURLOPT_WRITEDATA, &lookup->response);
-    if (form) {
-        SET(CURLOPT_POSTFIELDS, form);
-    }
-    if (lookup->address->ca_bundle) {
-        SET(CURLOPT_CAINFO, lookup->address->ca_bundle);
-    }
-    code = code ? code : curl_easy_perform(curl);
-    code = code ? code : curl_easy_getinfo(curl, CURLINFO_RESPONSE_CODE, &http_status);
-    curl_easy_cleanup(curl);
-    if (code) {
-        return ica_error_set(err, ICA_EIO, "%s.", curl_easy_strerror(code));
+    struct ica_call_response *response = &lookup->call.response;
+    lookup->call.request = (struct ica_call_request){
+        .url = url,
+        .body = lookup->form.data,
+        .body_size = lookup->form.size,
+        .timeout_ms = TIMEOUT_S * 1000,
+        .max_answer_bytes = MAX_BYTES,
+        .is_direct = is_direct,
+        .ca_bundle = lookup->address->ca_bundle,
+    };
+    ica_client_send(NULL, &lookup->call, NULL);
+    ica_buffer_move(&lookup->response, &response->answer);
+    if (response->code) {
+        return ica_error_set(err, ICA_EIO, "%s.", curl_easy_strerror(response->code));
     }
     const struct ica_s3_failure failure = ica_s3_parse_failure(&lookup->response);
-    return http_status == 200
+    return response->status == 200
                ? ICA_OK
-               : ica_error_set(err, ICA_EIO, "HTTP %ld %s", http_status, failure.code);
+               : ica_error_set(err, ICA_EIO, "HTTP %ld %s", response->status, failure.code);
 }
 
 /* Kubernetes replaces the file, so it is read for each renewal. */
@@ -107,7 +95,7 @@ static enum ica_status from_web_identity(struct lookup *lookup, const char *role
 {
     const char *session = ica_s3_variable("AWS_ROLE_SESSION_NAME", lookup->profile.session_name);
     const char *url = lookup->address->sts_endpoint;
-    struct ica_buffer *form = &lookup->request;
+    struct ica_buffer *form = &lookup->form;
     if (!role || !token_file) {
         return ica_error_set(err, ICA_EINVALID,
                              "Both a role and a token file are needed. To assume a role in another "
@@ -122,9 +110,7 @@ static enum ica_status from_web_identity(struct lookup *lookup, const char *role
                  : add_field(form, "&RoleSessionName", session ? session : "image-cluster-ai", err);
     status = status ? status
                     : add_field(form, "&WebIdentityToken", ica_buffer_text(&lookup->token), err);
-    status =
-        status ? status
-               : send_request(lookup, url, ica_curl_is_near(url), NULL, ica_buffer_text(form), err);
+    status = status ? status : send_request(lookup, url, ica_url_is_near(url), err);
     ica_s3_parse_key(&lookup->response, &lookup->key);
     return status;
 }
@@ -133,7 +119,7 @@ static enum ica_status from_web_identity(struct lookup *lookup, const char *role
 static bool is_local_agent(const char *url)
 {
     return strstr(url, ECS_AGENT) == url || strstr(url, "http://169.254.170.23/") == url ||
-           strstr(url, "http://[fd00:ec2::23]/") == url || ica_curl_is_near(url);
+           strstr(url, "http://[fd00:ec2::23]/") == url || ica_url_is_near(url);
 }
 
 static enum ica_status from_container(struct lookup *lookup, const char *url, struct ica_error *err)
@@ -147,12 +133,8 @@ static enum ica_status from_container(struct lookup *lookup, const char *url, st
     enum ica_status status = file ? read_token(lookup, file, err) : ICA_OK;
     const char *token = file ? ica_buffer_text(&lookup->token)
                              : ica_s3_variable("AWS_CONTAINER_AUTHORIZATION_TOKEN", "");
-    /* libcurl leaves out a header without a value. */
-    status = status ? status
-                    : ica_buffer_printf(&lookup->request, err, "Authorization: %.*s",
-                                        (int)strcspn(token, "\r\n"), token);
-    struct curl_slist header = {.data = (char *)lookup->request.data};
-    status = status ? status : send_request(lookup, url, is_local_agent(url), &header, NULL, err);
+    ica_call_add_header(&lookup->call, "Authorization: %s", token); /* left out if empty */
+    status = status ? status : send_request(lookup, url, is_local_agent(url), err);
     parse_json(lookup);
     return status;
 }
@@ -241,15 +223,16 @@ static enum ica_status fetch(const struct ica_s3_address *address, struct ica_s3
     struct lookup lookup = {.address = address};
     const char *source = "";
     ica_buffer_init(&lookup.token, MAX_BYTES);
-    ica_buffer_init(&lookup.request, MAX_BYTES);
+    ica_buffer_init(&lookup.form, MAX_BYTES);
     ica_buffer_init(&lookup.response, MAX_BYTES);
     ica_s3_profile_read(&lookup.profile);
     enum ica_status status = from_first_source(&lookup, &source, err);
     status = status ? status : check_key(&lookup.key, err);
     ica_s3_profile_clear(&lookup.profile);
     ica_buffer_clear(&lookup.token);
-    ica_buffer_clear(&lookup.request);
+    ica_buffer_clear(&lookup.form);
     ica_buffer_clear(&lookup.response);
+    ica_call_clear(&lookup.call);
     if (status) {
         return ica_error_prefix(err, status == ICA_EINVALID ? status : ICA_EIO,
                                 "No S3 credentials from %s: ", source);
