@@ -65,24 +65,19 @@ static void teach(struct ica_own_concepts *list, const struct test_photos *photo
     struct ica_own_concept concept = {0};
     const struct ica_features *all = &photos->features;
     float *embeddings = copy_rows(all->embeddings, all->dim, rows, n_examples);
-    float *probabilities = copy_rows(all->probabilities, all->n_classes, rows, n_examples);
     char name[24];
     (void)snprintf(name, sizeof name, "%zu", kind);
     const struct ica_features features = {
         .n = n_examples,
         .dim = all->dim,
         .embeddings = embeddings,
-        .n_classes = all->n_classes,
-        .probabilities = probabilities,
     };
-    if (!embeddings || !probabilities ||
-        ica_own_concept_learn(&concept, name, &features, &model, NULL) ||
+    if (!embeddings || ica_own_concept_learn(&concept, name, &features, &model, NULL) ||
         ica_own_concepts_put(list, &concept, NULL)) {
         (void)fprintf(stderr, "A concept cannot be learnt.\n");
         exit(1);
     }
     free(embeddings);
-    free(probabilities);
 }
 
 static void judge(const struct ica_own_concepts *list, const struct test_photos *photos,

@@ -50,8 +50,7 @@ static void put(struct ica_own_concepts *list, const char *name, float first)
         .weights_sha256 = "abc",
         .n_examples = 7,
         .threshold = 0.25,
-        .dim = DIM - 1,
-        .n_classes = 1,
+        .dim = DIM,
         .prototype = calloc(DIM, sizeof(float)),
     };
     (void)snprintf(concept.name, sizeof concept.name, "%s", name);
@@ -78,8 +77,7 @@ static void test_what_is_saved_comes_back(void **state)
         assert_string_equal(loaded.items[i].weights_sha256, "abc");
         assert_int_equal(loaded.items[i].n_examples, 7);
         assert_true(loaded.items[i].threshold == 0.25);
-        assert_int_equal(loaded.items[i].dim, DIM - 1);
-        assert_int_equal(loaded.items[i].n_classes, 1);
+        assert_int_equal(loaded.items[i].dim, DIM);
         assert_memory_equal(loaded.items[i].prototype, saved.items[i].prototype,
                             DIM * sizeof(float));
     }
@@ -134,6 +132,18 @@ static void test_damaged_files_are_named(void **state)
     ica_own_concepts_clear(&loaded);
 }
 
+static void test_classes_are_left_out(void **state)
+{
+    struct fixture *fixture = *state;
+    struct ica_own_concepts loaded = {0};
+    write_file(fixture, CONCEPT(GOOD "\"examples\":7,\"classes\":1,\"prototype\":[0,0.8,0.6]"));
+    assert_int_equal(ica_concept_store_load(fixture->store, &loaded, NULL), ICA_OK);
+    assert_int_equal(loaded.items[0].dim, 2);
+    assert_float_equal(loaded.items[0].prototype[1], 1, 1e-6);
+    assert_float_equal(loaded.items[0].threshold, 0.475, 1e-6);
+    ica_own_concepts_clear(&loaded);
+}
+
 static void test_files_of_newer_programs(void **state)
 {
     struct fixture *fixture = *state;
@@ -163,6 +173,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test_setup_teardown(test_what_is_saved_comes_back, set_up, tear_down),
         cmocka_unit_test_setup_teardown(test_damaged_files_are_named, set_up, tear_down),
+        cmocka_unit_test_setup_teardown(test_classes_are_left_out, set_up, tear_down),
         cmocka_unit_test_setup_teardown(test_files_of_newer_programs, set_up, tear_down),
         cmocka_unit_test(test_no_place_to_keep),
     };

@@ -159,7 +159,7 @@ static void test_strange_examples(void **state)
         photos.embeddings[i] = 1;
     }
     assert_int_equal(ica_own_concept_learn(&concept, "equal", &zero, &model, NULL), ICA_OK);
-    assert_true(fabs(concept.threshold - 1) < 1e-9);
+    assert_true(concept.threshold > 0.8 && concept.threshold < 1); /* a few prove no narrow kind */
     ica_own_concept_clear(&concept);
     ica_own_concepts_clear(&list);
 }

@@ -22,6 +22,7 @@
 #define SHARPNESS    3.5 /* times the log of the number of classes, among which scores are shared */
 #define PRIOR_IMAGES 3   /* a class's spread starts as that of all classes, with this weight */
 #define MARGIN       0.6 /* how far a class reaches from its spread towards that of unrelated photos */
+#define LONE_MARGIN  0.15 /* the same for a class that no other competes with */
 #define SIMILAR      0.15 /* the centred cosine from which an image may follow an answer */
 
 /* SigLIP's embeddings of unrelated images are alike if their style or background is. Its learnt
@@ -112,7 +113,7 @@ static double scatter_of(const float *mean, size_t n, size_t dim)
 }
 
 static void find_reaches(const struct ica_classifier *self, const struct ica_ridge *ridge,
-                         struct spreads prior)
+                         struct spreads prior, double margin)
 {
     double scatter = prior.usual;
     for (size_t c = 0; c < self->n_classes; c++) {
@@ -125,13 +126,14 @@ static void find_reaches(const struct ica_classifier *self, const struct ica_rid
         double spread = (own + PRIOR_IMAGES * usual) / (n - 1 + PRIOR_IMAGES);
         /* The mean of a few examples is itself off the class's. */
         self->classes[c].reach =
-            (float)(spread * (1 + 1 / n) + MARGIN * fmax(0, prior.unrelated - spread));
+            (float)(spread * (1 + 1 / n) + margin * fmax(0, prior.unrelated - spread));
     }
 }
 
 /* Start the classes with the means and reaches of their `members`. */
 static enum ica_status outline(struct ica_classifier *out, struct ica_ridge members,
-                               bool has_siglip, struct ica_scratch *memory, struct ica_error *err)
+                               bool has_siglip, double margin, struct ica_scratch *memory,
+                               struct ica_error *err)
 {
     size_t n = members.n_classes;
     float **weights = ica_scratch_matrix(memory, n, members.dim);
@@ -157,7 +159,7 @@ static enum ica_status outline(struct ica_classifier *out, struct ica_ridge memb
             means[c][k] += members.rows[row][k] / (float)members.sizes[c];
         }
     }
-    find_reaches(out, &members, has_siglip ? with_siglip : without_siglip);
+    find_reaches(out, &members, has_siglip ? with_siglip : without_siglip, margin);
     return ICA_OK;
 }
 
@@ -180,11 +182,32 @@ enum ica_status ica_classifier_learn(struct ica_classifier *out,
 {
     struct ica_scratch scratch = {0};
     struct ica_ridge ridge = make_table(examples, labels, n_classes, &scratch).ridge;
-    enum ica_status status = scratch.failed ? ica_error_nomem(err, "a classifier")
-                             : ridge.n == 0
-                                 ? ica_error_set(err, ICA_EINVALID, "There are no examples.")
-                                 : outline(out, ridge, examples->siglip_dim > 0, memory, err);
+    enum ica_status status =
+        scratch.failed ? ica_error_nomem(err, "a classifier")
+        : ridge.n == 0 ? ica_error_set(err, ICA_EINVALID, "There are no examples.")
+                       : outline(out, ridge, examples->siglip_dim > 0, MARGIN, memory, err);
     status = status ? status : fit_weights(out, ridge, work, err);
+    ica_scratch_clear(&scratch);
+    return status;
+}
+
+enum ica_status ica_classifier_learn_alone(const struct ica_features *examples, float direction[],
+                                           double *least_cosine, struct ica_error *err)
+{
+    struct ica_scratch scratch = {0};
+    struct ica_classifier classifier;
+    const struct ica_classifier_images images = {.features = examples};
+    struct ica_ridge members = make_table(&images, NULL, 1, &scratch).ridge;
+    enum ica_status status =
+        outline(&classifier, members, examples->is_image_text, LONE_MARGIN, &scratch, err);
+    if (!status) {
+        /* A unit vector's squared distance from the mean is 1 - 2 cosine length + length^2. */
+        const struct ica_learnt_class *class = classifier.classes;
+        double length = sqrt(ica_dot(class->mean, class->mean, examples->dim));
+        double product = (1 + length * length - (double)class->reach) / 2;
+        *least_cosine = length > 0 ? fmax(-1, product / length) : 1;
+        (void)ica_unit_length(class->mean, examples->dim, direction);
+    }
     ica_scratch_clear(&scratch);
     return status;
 }
@@ -494,7 +517,7 @@ static enum ica_status learn_lesson(struct ica_classifier *out, struct sorting *
     const struct ica_lesson *lesson = sorting->lesson;
     struct table examples = select_rows(lesson, ICA_LABEL_CONFIRMED, memory);
     struct table members = select_rows(lesson, ICA_LABEL_DRAFTED, memory);
-    enum ica_status status = outline(out, members.ridge, lesson->has_siglip, memory, err);
+    enum ica_status status = outline(out, members.ridge, lesson->has_siglip, MARGIN, memory, err);
     if (status) {
         return status;
     }
@@ -503,7 +526,7 @@ static enum ica_status learn_lesson(struct ica_classifier *out, struct sorting *
     for (size_t i = 0; i < members.ridge.n; i++) {
         members.ridge.rows[i] = lesson->rows[members.images[i]];
     }
-    status = outline(out, members.ridge, lesson->has_siglip, memory, err);
+    status = outline(out, members.ridge, lesson->has_siglip, MARGIN, memory, err);
     return status ? status : fit_weights(out, examples.ridge, work, err);
 }
 

@@ -53,6 +53,12 @@ enum ica_status ica_classifier_learn(struct ica_classifier *out,
                                      struct ica_scratch *memory,
                                      struct ica_error *err) ICA_MUST_CHECK;
 
+/* Learn a class without others to tell it from, which leaves only its mean and a short reach. Write
+ * the direction of the examples' mean, and the least cosine with it of an image within reach. */
+enum ica_status ica_classifier_learn_alone(const struct ica_features *examples, float direction[],
+                                           double *least_cosine,
+                                           struct ica_error *err) ICA_MUST_CHECK;
+
 /* Give each image its class or ICA_NONE_OF_THESE, and the chance that a class is right. The images
  * need the embeddings that the examples had. They are evidence for each other, so a doubtful one
  * may get another class in another set. */

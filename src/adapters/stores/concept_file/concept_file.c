@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* {"format": "image-cluster-ai own concepts 2", "concepts": [{"name": ..., "model": ...,
  * "weights_sha256": ..., "examples": ..., "threshold": ..., "classes": ..., "prototype": [...]}]}.
- * Format 1 had no "classes": its prototypes are of vectors alone, and go on to be used as they are.
- * The file may have been written by anyone, so every member is checked for type and range before it
- * is used. */
+ * "classes" is optional, and never written: it counts numbers at the end of the prototype that are
+ * no part of the embedding. The file may have been written by anyone, so every member is checked
+ * for type and range before it is used. */
 #include "adapters/stores/concept_file/concept_file.h"
 
 #include <jansson.h>
@@ -17,6 +17,7 @@
 #include "base/memory.h"
 #include "base/text.h"
 #include "base/text_file.h"
+#include "domain/vectors/dot.h"
 #include "support/json/json_building.h"
 
 #define MAX_FILE_BYTES ((size_t)256 << 20)
@@ -24,6 +25,9 @@
 #define FORMAT         2
 #define FLOAT_DIGITS   9 /* that tell any two floats apart */
 #define MAX_EXAMPLES   1000000000
+
+/* Such classes raised the cosine of a matching image by about this much. */
+#define GAIN_OF_CLASSES 0.025
 
 struct concept_file {
     struct ica_concept_store base;
@@ -52,8 +56,7 @@ static bool read_prototype(const json_t *list, const json_t *classes,
         size - (size_t)n_classes > ICA_MAX_DIM) {
         return false;
     }
-    concept->n_classes = (size_t)n_classes;
-    concept->dim = size - concept->n_classes;
+    concept->dim = size - (size_t)n_classes;
     concept->prototype = ica_array_new(size, sizeof *concept->prototype);
     for (size_t k = 0; concept->prototype && k < size; k++) {
         const json_t *number = json_array_get(list, k);
@@ -61,6 +64,10 @@ static bool read_prototype(const json_t *list, const json_t *classes,
             return false;
         }
         concept->prototype[k] = (float)json_number_value(number);
+    }
+    if (concept->prototype && n_classes > 0) {
+        (void)ica_unit_length(concept->prototype, concept->dim, concept->prototype);
+        concept->threshold = fmax(-1, concept->threshold - GAIN_OF_CLASSES);
     }
     return concept->prototype;
 }
@@ -151,14 +158,13 @@ static enum ica_status load(struct ica_concept_store *self, struct ica_own_conce
 
 static json_t *write_concept(const struct ica_own_concept *concept)
 {
-    json_t *prototype = ica_json_floats(concept->prototype, concept->dim + concept->n_classes);
-    return json_pack("{s:s, s:s, s:s, s:I, s:f, s:I, s:o}",        //
+    json_t *prototype = ica_json_floats(concept->prototype, concept->dim);
+    return json_pack("{s:s, s:s, s:s, s:I, s:f, s:o}",             //
                      "name", concept->name,                        //
                      "model", concept->model_name,                 //
                      "weights_sha256", concept->weights_sha256,    //
                      "examples", (json_int_t) concept->n_examples, //
                      "threshold", concept->threshold,              //
-                     "classes", (json_int_t) concept->n_classes,   //
                      "prototype", prototype);
 }
 

@@ -1,10 +1,4 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Concepts that a user teaches by examples.
- *
- * The similarity of an example to the mean of all would count the example itself. So the threshold
- * is made of the similarities of each to the mean of the others: their mean, less some of their
- * standard deviation; the less, the fewer they are, for a few examples say little of how far the
- * concept reaches, and a wrong name is worse than none. */
 #include "domain/description/concepts/own_concepts.h"
 
 #include <math.h>
@@ -13,13 +7,11 @@
 
 #include "base/memory.h"
 #include "base/text.h"
+#include "domain/agreement/classifier.h"
 #include "domain/vectors/dot.h"
 
-#define MOST_DEVIATION 0.6 /* standard deviations below the mean, of very many examples */
-#define MAX_MEMBERS    128 /* that are asked, evenly spaced */
-#define MIN_SHARE      0.5
-#define NOT_ALIKE      (-2.0) /* below any threshold */
-#define CLASS_WEIGHT   0.5F   /* of the classes beside the vector */
+#define MAX_MEMBERS 128 /* that are asked, evenly spaced */
+#define MIN_SHARE   0.5
 
 enum ica_status ica_own_name_check(const char *name, struct ica_error *err)
 {
@@ -39,83 +31,6 @@ enum ica_status ica_own_name_check(const char *name, struct ica_error *err)
                                  "trailing spaces.");
 }
 
-/* What is compared of an image: its unit vector, then the square roots of its classes (so that
- * their scalar product is the Bhattacharyya coefficient). `view` has room for both. */
-static void view_image(const struct ica_features *features, size_t row, float *view)
-{
-    (void)ica_unit_length(features->embeddings + row * features->dim, features->dim, view);
-    for (size_t c = 0; c < features->n_classes; c++) {
-        view[features->dim + c] =
-            CLASS_WEIGHT * sqrtf(features->probabilities[row * features->n_classes + c]);
-    }
-}
-
-/* Add a row as a unit vector. */
-static void add_unit(double *sum, const float *row, size_t dim)
-{
-    double length = sqrt(ica_dot(row, row, dim));
-    for (size_t k = 0; k < dim && length > 0; k++) {
-        sum[k] += (double)row[k] / length;
-    }
-}
-
-/* Cosine of an example and the sum of the other examples' unit vectors. */
-static double similarity_to_others(const double *sum, const float *row, size_t dim)
-{
-    double length = sqrt(ica_dot(row, row, dim));
-    double product = 0;
-    double others = 0;
-    for (size_t k = 0; k < dim && length > 0; k++) {
-        double own = (double)row[k] / length;
-        double other = sum[k] - own;
-        product += other * own;
-        others += other * other;
-    }
-    return others > 0 ? product / sqrt(others) : 0;
-}
-
-static double find_threshold(const double *sum, const float *views, size_t n_views, size_t size)
-{
-    double n = (double)n_views;
-    double total = 0;
-    double squares = 0;
-    for (size_t i = 0; i < n_views; i++) {
-        double s = similarity_to_others(sum, views + i * size, size);
-        total += s;
-        squares += s * s;
-    }
-    double mean = total / n;
-    double variance = (squares - n * mean * mean) / (n - 1);
-    double deviation = variance > 0 ? sqrt(variance) : 0;
-    return mean - MOST_DEVIATION * (1 - 2 / n) * deviation;
-}
-
-/* Prototype and threshold from the `n` views of `size` numbers each. */
-static enum ica_status learn(struct ica_own_concept *concept, const float *views, size_t n,
-                             size_t size, struct ica_error *err)
-{
-    double *sum = ica_array_new(size, sizeof *sum);
-    concept->prototype = ica_array_new(size, sizeof *concept->prototype);
-    if (!sum || !concept->prototype) {
-        free(sum);
-        return ica_error_nomem(err, "a concept");
-    }
-    for (size_t i = 0; i < n; i++) {
-        add_unit(sum, views + i * size, size);
-    }
-    double length = 0;
-    for (size_t k = 0; k < size; k++) {
-        length += sum[k] * sum[k];
-    }
-    length = sqrt(length);
-    for (size_t k = 0; k < size && length > 0; k++) {
-        concept->prototype[k] = (float)(sum[k] / length);
-    }
-    concept->threshold = find_threshold(sum, views, n, size);
-    free(sum);
-    return ICA_OK;
-}
-
 enum ica_status ica_own_concept_learn(struct ica_own_concept *concept, const char *name,
                                       const struct ica_features *features,
                                       const struct ica_model *model, struct ica_error *err)
@@ -130,22 +45,16 @@ enum ica_status ica_own_concept_learn(struct ica_own_concept *concept, const cha
             "\"%s\" has %zu readable %s: give at least %d examples, ideally ten or more.", name,
             features->n, features->n == 1 ? "image" : "images", ICA_MIN_EXAMPLES);
     }
-    size_t size = features->dim + features->n_classes;
-    float *views = ica_array_new(features->n, size * sizeof *views);
-    if (!views) {
+    concept->prototype = ica_array_new(features->dim, sizeof *concept->prototype);
+    if (!concept->prototype) {
         return ica_error_nomem(err, "a concept");
     }
-    for (size_t i = 0; i < features->n; i++) {
-        view_image(features, i, views + i * size);
-    }
-    status = learn(concept, views, features->n, size, err);
-    free(views);
+    status = ica_classifier_learn_alone(features, concept->prototype, &concept->threshold, err);
     if (status) {
         ica_own_concept_clear(concept);
         return status;
     }
     concept->dim = features->dim;
-    concept->n_classes = features->n_classes;
     concept->n_examples = features->n;
     memcpy(concept->name, name, strlen(name) + 1);
     memcpy(concept->model_name, model->name, sizeof concept->model_name);
@@ -209,27 +118,18 @@ size_t ica_own_concepts_remove(struct ica_own_concepts *list, const char *name)
     return n - kept;
 }
 
-/* Cosine of a prototype and the part of the view that it was learnt from. */
-static double similarity(const struct ica_own_concept *concept, const float *view, size_t n_classes)
-{
-    size_t n = concept->n_classes < n_classes ? concept->n_classes : n_classes;
-    size_t size = concept->dim + n;
-    double length = sqrt(ica_dot(view, view, size));
-    return length > 0 ? ica_dot(view, concept->prototype, size) / length : NOT_ALIKE;
-}
-
 /* The concept that the image is nearest to, if near enough. */
-static size_t find_nearest(const struct ica_own_concepts *list, const struct ica_features *features,
-                           const float *view)
+static size_t find_nearest(const struct ica_own_concepts *list, const float *image, size_t dim)
 {
+    double length = sqrt(ica_dot(image, image, dim));
     size_t best = ICA_NO_OWN_CONCEPT;
     double best_margin = 0;
-    for (size_t c = 0; c < list->n; c++) {
+    for (size_t c = 0; c < list->n && length > 0; c++) {
         const struct ica_own_concept *concept = &list->items[c];
-        if (concept->dim != features->dim) {
+        if (concept->dim != dim) {
             continue;
         }
-        double margin = similarity(concept, view, features->n_classes) - concept->threshold;
+        double margin = ica_dot(image, concept->prototype, dim) / length - concept->threshold;
         if (margin >= 0 && (best == ICA_NO_OWN_CONCEPT || margin > best_margin)) {
             best = c;
             best_margin = margin;
@@ -249,16 +149,15 @@ size_t ica_own_concepts_match(const struct ica_own_concepts *list,
     if (!list || list->n == 0 || !features->embeddings) {
         return best;
     }
-    float *view = ica_array_new(features->dim + features->n_classes, sizeof *view);
-    for (size_t m = 0; m < n && view; m++) {
-        view_image(features, cluster->members[m * cluster->n_members / n], view);
-        size_t nearest = find_nearest(list, features, view);
+    for (size_t m = 0; m < n; m++) {
+        size_t row = cluster->members[m * cluster->n_members / n];
+        size_t nearest =
+            find_nearest(list, features->embeddings + row * features->dim, features->dim);
         if (nearest != ICA_NO_OWN_CONCEPT) {
             counts[nearest]++;
             best = best == ICA_NO_OWN_CONCEPT || counts[nearest] > counts[best] ? nearest : best;
         }
     }
-    free(view);
     if (best == ICA_NO_OWN_CONCEPT || (double)counts[best] < MIN_SHARE * (double)n) {
         return ICA_NO_OWN_CONCEPT;
     }

@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Own concepts: few-shot classes that a user teaches by example. Each is a prototype in one model's
- * embedding space and a similarity threshold. Based on nearest class mean classification (Mensink
- * et al., 2013, and "Prototypical networks", Snell et al., 2017), with rejection. */
+/* Own concepts: names that a user teaches by examples, one at a time. Each is a class of the
+ * classifier (agreement/classifier.h) in one model's embedding space. */
 #ifndef ICA_DOMAIN_DESCRIPTION_CONCEPTS_OWN_CONCEPTS_H
 #define ICA_DOMAIN_DESCRIPTION_CONCEPTS_OWN_CONCEPTS_H
 
@@ -27,8 +26,7 @@ struct ica_own_concept {
     size_t n_examples;
     double threshold; /* minimum cosine similarity to the prototype, [-1, 1] */
     size_t dim;
-    size_t n_classes; /* 0 for a concept of format 1, or of a model without classes */
-    float *prototype; /* owned; dim + n_classes numbers, together of length 1 */
+    float *prototype; /* owned: the direction of the examples' mean, `dim` numbers */
 };
 
 /* Starts all zero. */
@@ -40,11 +38,8 @@ struct ica_own_concepts {
 /* ICA_EINVALID with a reason that names the limit if `name` cannot be a concept's name. */
 enum ica_status ica_own_name_check(const char *name, struct ica_error *err) ICA_MUST_CHECK;
 
-/* Learn the all-zero `*concept` from examples, all rows of `features`, which come from `model`. An
- * image is represented by its unit embedding followed by the square roots of its class
- * probabilities, which tell apart what the vectors alone do not. The prototype is the mean of both;
- * the threshold follows from how similar each example is to the prototype of the others. Fails with
- * ICA_EINVALID (fewer than ICA_MIN_EXAMPLES, a bad name) or ICA_ENOMEM. */
+/* Learn the all-zero `*concept` from examples, all rows of `features`, which come from `model`.
+ * Fails with ICA_EINVALID (fewer than ICA_MIN_EXAMPLES, a bad name) or ICA_ENOMEM. */
 enum ica_status ica_own_concept_learn(struct ica_own_concept *concept, const char *name,
                                       const struct ica_features *features,
                                       const struct ica_model *model,
@@ -63,7 +58,7 @@ size_t ica_own_concepts_remove(struct ica_own_concepts *list, const char *name);
 
 /* The concept that is nearest, and within its threshold, for at least half of the members of
  * `cluster`; `*share` gets their fraction. Only concepts of the features' dimension count, and
- * large clusters are sampled. ICA_NO_OWN_CONCEPT if there is none, or when out of memory. */
+ * large clusters are sampled. ICA_NO_OWN_CONCEPT if there is none. */
 size_t ica_own_concepts_match(const struct ica_own_concepts *list,
                               const struct ica_features *features,
                               const struct ica_cluster *cluster, double *share);
