@@ -45,7 +45,7 @@ endif()
 
 # Counting lines would slow these loops as much, so the coverage leaves them out, and the product kernels too.
 if(ICA_COVERAGE)
-  file(GLOB product_kernels domain/vectors/product_avx*.c domain/vectors/product_neon.c domain/vectors/byte_avx2.c)
+  file(GLOB product_kernels domain/vectors/product_avx*.c domain/vectors/product_neon.c)
   set_property(SOURCE ${inner_loops} ${product_kernels} APPEND PROPERTY
     COMPILE_OPTIONS -fno-profile-instr-generate -fno-coverage-mapping)
 endif()

@@ -20,8 +20,8 @@ set(has_threads "threads\\.h|thread_executor\\.h|pthread\\.h|test_http_server\\.
 set(not_sanitized contract/growth_reference unit/determinism/extra)
 # These start no threads of their own, and TSan cannot see into those of OpenVINO.
 set(not_thread_sanitized contract/damaged_models contract/parity contract/tokenizer)
-# These need photo sets or a certain processor, like the extra cases of other tests (support/cmocka_all.h).
-set(not_core contract/growth_reference unit/hdbscan_reference unit/byte_packs)
+# These need photo sets, like the extra cases of other tests (support/cmocka_all.h).
+set(not_core contract/growth_reference unit/hdbscan_reference)
 
 # ASan measures each string that the C library is given. Scripts go without this, because it slows OpenVINO.
 set(strict ENVIRONMENT ASAN_OPTIONS=strict_string_checks=1)

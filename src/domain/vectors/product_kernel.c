@@ -4,8 +4,6 @@
 
 #include <float.h>
 
-#include "domain/vectors/byte_packs.h"
-
 static bool everywhere(void)
 {
     return true;
@@ -43,7 +41,6 @@ static const struct ica_product_kernel avx512 = {
 
 static const struct ica_product_kernel avx2 = {
     .name = "avx2",
-    .bounds = &ica_byte_avx2,
     .usable = has_avx2,
     .multiply = ica_product_avx2,
     .stream = ica_stream_avx2,

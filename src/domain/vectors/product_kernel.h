@@ -19,8 +19,6 @@
 /* Rows of a pack: a multiple of what each kernel holds in registers. */
 #define ICA_PACK_ROWS 48
 
-struct ica_byte_kernel; /* byte_packs.h */
-
 /* out[i * ICA_PACK_ROWS + j] = product of row i of pack `a` and row j of pack `b`, both of
  * `depth` elements a row. Packs and `out` are aligned to ICA_PACK_ALIGNMENT. */
 typedef void ica_multiply_packs(const float *a, const float *b, size_t depth, float *out);
@@ -37,9 +35,6 @@ typedef void ica_pack_rows(const float *const *rows, const double *scales, size_
 
 struct ica_product_kernel {
     const char *name; /* the instruction set, in lower case */
-
-    /* Upper bounds that take less time than the products; NULL if there are none. */
-    const struct ica_byte_kernel *bounds;
 
     /* Whether this processor supports the kernel. */
     bool (*usable)(void);

@@ -8,8 +8,6 @@
 #include <math.h>
 #include <stdlib.h>
 
-#include "base/memory.h"
-
 struct ica_reach_edge ica_reach_edge_make(size_t a, size_t b, const double *cores, double distance)
 {
     return (struct ica_reach_edge){
@@ -167,32 +165,13 @@ void ica_reach_forest_add(struct ica_reach_forest *forest, struct ica_reach_edge
     }
 }
 
-enum ica_status ica_reach_forest_reweigh(struct ica_reach_forest *forest, const double *cores,
-                                         struct ica_error *err)
+/* The greatest rank on the path between two different rows, or ICA_REACH_APART. */
+static uint32_t greatest_rank(const struct ica_reach_forest *forest, uint32_t a, uint32_t b)
 {
-    size_t n_edges = forest->n_edges;
-    struct ica_reach_edge *edges = ica_array_new(n_edges, sizeof *edges);
-    if (!edges) {
-        return ica_error_nomem(err, "a spanning tree");
-    }
-    for (size_t i = 0; i < n_edges; i++) {
-        const struct ica_reach_edge *old = forest->edges + i;
-        edges[i] = ica_reach_edge_make(old->low, old->high, cores, old->distance);
-    }
-    forest->n_edges = 0;
-    ica_reach_forest_add(forest, edges, n_edges);
-    free(edges);
-    return ICA_OK;
-}
-
-uint32_t ica_reach_forest_rank(const struct ica_reach_forest *forest, size_t place_a,
-                               size_t place_b)
-{
+    size_t place_a = forest->places[a];
+    size_t place_b = forest->places[b];
     size_t from = place_a < place_b ? place_a : place_b;
     size_t n_gaps = place_a < place_b ? place_b - place_a : place_a - place_b;
-    if (n_gaps == 0) {
-        return 0;
-    }
     size_t level = sizeof(unsigned long long) * 8 - 1 - (size_t)__builtin_clzll(n_gaps);
     const uint32_t *maxima = forest->maxima[level];
     uint32_t left = maxima[from];
@@ -200,20 +179,17 @@ uint32_t ica_reach_forest_rank(const struct ica_reach_forest *forest, size_t pla
     return left > right ? left : right;
 }
 
-double ica_reach_forest_weight(const struct ica_reach_forest *forest, uint32_t rank)
+double ica_reach_forest_heaviest(const struct ica_reach_forest *forest, uint32_t a, uint32_t b)
 {
-    if (rank == 0) {
-        return -HUGE_VAL;
-    }
+    uint32_t rank = greatest_rank(forest, a, b);
     return rank == ICA_REACH_APART ? HUGE_VAL : forest->edges[rank - 1].weight;
 }
 
 bool ica_reach_forest_wants(const struct ica_reach_forest *forest,
                             const struct ica_reach_edge *edge)
 {
-    uint32_t rank =
-        ica_reach_forest_rank(forest, forest->places[edge->low], forest->places[edge->high]);
-    return rank == ICA_REACH_APART || (rank > 0 && compare(edge, &forest->edges[rank - 1]) < 0);
+    uint32_t rank = greatest_rank(forest, edge->low, edge->high);
+    return rank == ICA_REACH_APART || compare(edge, &forest->edges[rank - 1]) < 0;
 }
 
 void ica_reach_forest_clear(struct ica_reach_forest *forest)

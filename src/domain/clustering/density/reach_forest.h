@@ -57,17 +57,8 @@ enum ica_status ica_reach_forest_init(struct ica_reach_forest *forest, size_t n,
 void ica_reach_forest_add(struct ica_reach_forest *forest, struct ica_reach_edge *candidates,
                           size_t n_candidates);
 
-/* Recompute the weights of the existing edges from `cores`. Fails with ICA_ENOMEM. */
-enum ica_status ica_reach_forest_reweigh(struct ica_reach_forest *forest, const double *cores,
-                                         struct ica_error *err) ICA_MUST_CHECK;
-
-/* The greatest rank of the gaps between two places: 0 if they are equal, ICA_REACH_APART if no path
- * joins their rows. O(1). */
-uint32_t ica_reach_forest_rank(const struct ica_reach_forest *forest, size_t place_a,
-                               size_t place_b);
-
-/* The weight of the edge of that rank: less than any other for 0, more for ICA_REACH_APART. */
-double ica_reach_forest_weight(const struct ica_reach_forest *forest, uint32_t rank);
+/* The greatest weight on the path between two different rows; infinite if there is none. O(1). */
+double ica_reach_forest_heaviest(const struct ica_reach_forest *forest, uint32_t a, uint32_t b);
 
 /* Whether `edge` would replace another one of the forest, or join two of its trees. */
 bool ica_reach_forest_wants(const struct ica_reach_forest *forest,
