@@ -5,7 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "application/collections/update/grouping_steps.h"
+#include "application/collections/optimistic_change.h"
 #include "base/memory.h"
 #include "base/text.h"
 #include "domain/clustering/index_sort.h"

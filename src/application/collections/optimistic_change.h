@@ -5,6 +5,7 @@
 #define ICA_APPLICATION_COLLECTIONS_OPTIMISTIC_CHANGE_H
 
 #include "application/collections/collections.h"
+#include "application/collections/snapshot.h"
 
 /* Callbacks that compute a change. Embed this as the first member of their context. */
 struct ica_change_maker {
@@ -20,5 +21,12 @@ struct ica_change_maker {
 enum ica_status ica_optimistic_change(struct ica_collections *self, const char *id,
                                       int64_t revision, struct ica_change_maker *maker,
                                       struct ica_error *err) ICA_MUST_CHECK;
+
+/* Store a grouping computed from the snapshot. Concurrent decisions are allowed unless they created
+ * groups. Fails with ICA_ECONFLICT if they did, or if the groupings have changed. */
+enum ica_status ica_grouping_put(struct ica_collections *collections,
+                                 const struct ica_snapshot *snapshot,
+                                 const struct ica_grouping *grouping, int64_t next_group,
+                                 struct ica_error *err) ICA_MUST_CHECK;
 
 #endif

@@ -203,6 +203,17 @@ const char *ica_grouping_fixed_text(const struct ica_grouping *grouping, int64_t
     return found && found->origin == ICA_TEXT_FIXED ? found->text : NULL;
 }
 
+int64_t ica_category_find(const struct ica_grouping *grouping, const char *name)
+{
+    for (size_t i = 0; i < grouping->n_texts; i++) {
+        const struct ica_group_text *text = &grouping->texts[i];
+        if (text->origin == ICA_TEXT_FIXED && strcmp(text->text, name) == 0) {
+            return text->group;
+        }
+    }
+    return ICA_NO_CLUSTER;
+}
+
 bool ica_grouping_has_themes(const struct ica_grouping *grouping)
 {
     for (size_t i = 0; i < grouping->n_texts; i++) {

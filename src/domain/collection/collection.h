@@ -249,6 +249,9 @@ int64_t ica_grouping_scope(const struct ica_grouping *grouping);
 /* The group's text of origin ICA_TEXT_FIXED; NULL if it has none. */
 const char *ica_grouping_fixed_text(const struct ica_grouping *grouping, int64_t group);
 
+/* The id of the category of that name, or ICA_NO_CLUSTER. */
+int64_t ica_category_find(const struct ica_grouping *grouping, const char *name);
+
 /* Mix a value into a hash, which starts at 0. Such hashes are stored. */
 uint64_t ica_stamp_mix(uint64_t hash, uint64_t value);
 

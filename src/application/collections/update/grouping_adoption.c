@@ -6,6 +6,7 @@
 #include <stdio.h>
 
 #include "application/collections/grouping_settings.h"
+#include "application/collections/optimistic_change.h"
 #include "application/collections/update/grouping_steps.h"
 #include "base/scratch.h"
 #include "domain/themes/theme_labels.h"

@@ -8,6 +8,7 @@
 
 #include "application/collections/learning/class_study.h"
 #include "application/collections/lookups.h"
+#include "application/collections/optimistic_change.h"
 #include "application/collections/update/grouping_update.h"
 #include "base/memory.h"
 #include "domain/collection/classes.h"
@@ -24,17 +25,6 @@ uint32_t ica_images_stamp(const struct ica_snapshot_images *images)
         }
     }
     return (uint32_t)(hash >> 32);
-}
-
-int64_t ica_category_find(const struct ica_grouping *grouping, const char *name)
-{
-    for (size_t i = 0; i < grouping->n_texts; i++) {
-        const struct ica_group_text *text = &grouping->texts[i];
-        if (text->origin == ICA_TEXT_FIXED && strcmp(text->text, name) == 0) {
-            return text->group;
-        }
-    }
-    return ICA_NO_CLUSTER;
 }
 
 /* ---- Sorting ---- */

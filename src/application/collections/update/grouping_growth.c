@@ -10,6 +10,7 @@
 #include "application/collections/grouping_import.h"
 #include "application/collections/grouping_settings.h"
 #include "application/collections/lookups.h"
+#include "application/collections/optimistic_change.h"
 #include "application/runs/embedded_images.h"
 #include "base/memory.h"
 #include "domain/clustering/growth/growth.h"
@@ -438,35 +439,5 @@ enum ica_status ica_grouping_grow(struct ica_collections *collections,
     ica_collection_run_close(&self.run);
     ica_scratch_clear(&self.edited.memory);
     ica_scratch_clear(&self.memory);
-    return status;
-}
-
-enum ica_status ica_grouping_put(struct ica_collections *collections,
-                                 const struct ica_snapshot *snapshot,
-                                 const struct ica_grouping *grouping, int64_t next_group,
-                                 struct ica_error *err)
-{
-    struct ica_collection_store *store = ica_collections_config(collections)->store;
-    const struct ica_collection *stored = &snapshot->collection;
-    size_t old = ica_snapshot_find_grouping(snapshot, grouping->id);
-    const struct ica_collection_change change = {
-        .grouping = grouping,
-        .next_group = next_group,
-        .keeps_groups = ica_grouping_is_by_category(grouping->settings) && old != SIZE_MAX &&
-                        !snapshot->groupings->items[old].is_due &&
-                        next_group == stored->next_group};
-    enum ica_status status = ICA_ECONFLICT;
-    while (status == ICA_ECONFLICT) {
-        struct ica_collection now;
-        status = ica_collection_read(store, stored->id, &now, err);
-        if (status) {
-            return status;
-        }
-        if (now.groupings_revision != stored->groupings_revision ||
-            now.next_group != stored->next_group) {
-            return ica_error_set(err, ICA_ECONFLICT, "The groups were changed by another client.");
-        }
-        status = store->ops->change(store, stored->id, now.revision, &change, NULL, err);
-    }
     return status;
 }

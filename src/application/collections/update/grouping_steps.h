@@ -33,13 +33,6 @@ enum ica_status ica_grouping_grow(struct ica_collections *collections,
 
 #define ICA_GROUPING_ATTEMPTS 8 /* when concurrent edits cause a conflict */
 
-/* Store a grouping computed from the snapshot. Concurrent decisions are allowed unless they created
- * groups. Fails with ICA_ECONFLICT if they did, or if the groupings have changed. */
-enum ica_status ica_grouping_put(struct ica_collections *collections,
-                                 const struct ica_snapshot *snapshot,
-                                 const struct ica_grouping *grouping, int64_t next_group,
-                                 struct ica_error *err) ICA_MUST_CHECK;
-
 /* Whether it was sorted by names before format 14. Such a grouping is never regrouped unasked. */
 bool ica_grouping_lacks_keys(const struct ica_grouping *grouping);
 
@@ -89,9 +82,6 @@ enum ica_status ica_edited_groups_keep(struct ica_edited_groups *self,
 
 /* A hash of the embedded images. */
 uint32_t ica_images_stamp(const struct ica_snapshot_images *images);
-
-/* The id of the category of that name, or ICA_NO_CLUSTER. */
-int64_t ica_category_find(const struct ica_grouping *grouping, const char *name);
 
 bool ica_classes_have_new_answers(const struct ica_snapshot *snapshot,
                                   const struct ica_grouping *grouping);

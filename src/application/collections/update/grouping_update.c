@@ -12,6 +12,7 @@
 #include "application/collections/collection_run.h"
 #include "application/collections/grouping_settings.h"
 #include "application/collections/lookups.h"
+#include "application/collections/optimistic_change.h"
 #include "application/collections/update/grouping_steps.h"
 #include "application/sorting/categories.h"
 #include "base/log.h"

@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "application/collections/lookups.h"
+#include "application/collections/optimistic_change.h"
 #include "application/collections/update/grouping_steps.h"
 #include "base/order.h"
 

@@ -83,16 +83,6 @@ static enum ica_status copy_siglip(const struct chunk *chunk, struct slot *slot,
     return ICA_OK;
 }
 
-void ica_image_intake_read_facts(const struct ica_image_intake *intake,
-                                 const struct ica_image_task *task, struct ica_image_info *info,
-                                 char **notes)
-{
-    const struct ica_collections_config *config = ica_collections_config(intake->collections);
-    const struct ica_fact_readers readers = {config->sidecar, config->takeout};
-    const char *path = task->file ? task->file->path : task->known->path;
-    ica_outside_facts_read(&readers, intake->folder, path, &task->beside, info, notes);
-}
-
 /* A lost sidecar is skipped; a temporarily unreachable one is retried later. */
 static enum ica_status read_uploaded_sidecar(const struct chunk *chunk, struct slot *slot,
                                              struct ica_image_info *info, struct ica_error *err)

@@ -79,7 +79,7 @@ struct ica_image_intake {
     char failure[ICA_MAX_ERROR_TEXT]; /* the first unreadable file, and the reason */
 };
 
-/* Add the metadata from the file name and sidecars of a task's image. */
+/* Add the metadata from the file name and sidecars of a task's image (image_work.c). */
 void ica_image_intake_read_facts(const struct ica_image_intake *intake,
                                  const struct ica_image_task *task, struct ica_image_info *info,
                                  char **notes);

@@ -190,3 +190,13 @@ void ica_image_work_clear(struct ica_image_work *work)
     ica_fact_files_clear(&work->fact_files);
     *work = (struct ica_image_work){0};
 }
+
+void ica_image_intake_read_facts(const struct ica_image_intake *intake,
+                                 const struct ica_image_task *task, struct ica_image_info *info,
+                                 char **notes)
+{
+    const struct ica_collections_config *config = ica_collections_config(intake->collections);
+    const struct ica_fact_readers readers = {config->sidecar, config->takeout};
+    const char *path = task->file ? task->file->path : task->known->path;
+    ica_outside_facts_read(&readers, intake->folder, path, &task->beside, info, notes);
+}
