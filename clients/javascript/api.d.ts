@@ -609,7 +609,7 @@ export interface components {
             images: (components["schemas"]["CollectionImage"] & {
                 /** @description How strongly its place is doubted: worth a look from 0.3; 1 for a foreign or blank image. */
                 score: number;
-                /** @description How far it is from its group, as a run's `outlier_score`; 1 for an ungrouped, foreign or blank image. This was `score` in 0.5.0. */
+                /** @description How far it is from its group, as a run's `outlier_score`; 1 for an ungrouped, foreign or blank image. */
                 atypicality: number;
                 /** @description The likeliest other group; null if there is none, or if its group is not judged, which happens beyond 500 groups. */
                 nearest: number | null;
@@ -1810,8 +1810,6 @@ export interface components {
             writes_captions: boolean;
             /** @description Whether it is the recommended model for its purpose. */
             recommended: boolean;
-            /** @description Whether this program has never been tested with its published weights. An untested model is never recommended. */
-            untested: boolean;
         };
         /** @description A model being installed. */
         ModelChange: {
@@ -2483,7 +2481,7 @@ export interface components {
              */
             limit?: number;
             /**
-             * @description Minimum `score`. Above 0, the list also has the grouped images whose `atypicality` reaches it, as far as `limit` leaves room.
+             * @description Minimum `score`.
              * @default 0
              */
             threshold?: number;

@@ -282,7 +282,7 @@ class Collection(Curation, Albums, Classes):
         return Records(Mislabelled, (doubt for doubt in doubts if not doubt["decided"] and not doubt["excluded"]))
 
     def outliers(self, limit: int = 20) -> Records[Outlier]:
-        return Records(Outlier, ({"atypicality": float("nan"), **image, "path": image["name"], "flags": (image["quality"] or {}).get("flags", [])}
+        return Records(Outlier, ({**image, "path": image["name"], "flags": (image["quality"] or {}).get("flags", [])}
                                  for image in self._read("/outliers", grouping=self._grouping, limit=limit)["images"]))
 
     def _distinct_numbers(self, images: Iterable[Paths]) -> list[int]:
@@ -322,12 +322,7 @@ class Collection(Curation, Albums, Classes):
         if (source := self._read("")["folder"]) and Path(source).exists() and root.is_relative_to(source):
             raise InvalidInputError(f"{folder} is in the collection's folder. Choose a folder outside it.")
         samples = self._read("/dataset", **options)["images"]
-        try:
-            twins = set(self._read("/shots")["hidden_twins"])
-        except Error as error:
-            if error.code != NOT_FOUND:  # A server of version 0.5.0 lacks this route.
-                raise
-            twins = set()
+        twins = set(self._read("/shots")["hidden_twins"])
         if names := [sample["path"] for sample in samples if sample["image"] in twins]:
             warnings.warn(f"the export includes other files of photos that you have hidden: {', '.join(names)}", stacklevel=3)
         for sample in samples:

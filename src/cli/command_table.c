@@ -204,7 +204,7 @@ const struct ica_command_info ica_commands[ICA_COMMAND_COUNT] = {
      .examples = "  # Download a model and group with it\n"
                  "  image-cluster-ai models pull dinov2-vits14\n"
                  "  image-cluster-ai cluster --model dinov2-vits14 photos/\n",
-     .options = {{.name = "all"}, {.name = "models-dir"}, {.name = "quiet"}},
+     .options = {{.name = "models-dir"}, {.name = "quiet"}},
      .subcommands = ica_models_subcommands},
 
     [ICA_COMMAND_CONCEPTS] =

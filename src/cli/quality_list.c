@@ -46,17 +46,13 @@ static void append_issue_line(struct ica_writer *out, const struct ica_quality_r
     ica_write_cut(out, row->path, SIZE_MAX);
 }
 
-/* "1.000  a.jpg  in Ants (foreign 0.93)", or with a threshold "0.020  b.jpg  in Ants, atypicality
- * 0.250" */
+/* "1.000  a.jpg  in Ants (foreign 0.93)" */
 static void append_outlier_line(struct ica_writer *out, const struct ica_quality_row *row)
 {
     ica_write(out, "%.3f  ", row->outlier_score);
     ica_write_cut(out, row->path, SIZE_MAX);
     ica_write_text(out, "  in ");
     ica_write_cut(out, row->group ? row->group : "no group", SIZE_MAX);
-    if (row->shows_atypicality) {
-        ica_write(out, ", atypicality %.3f", row->atypicality);
-    }
     if (!ica_quality_flags(&row->quality)) {
         return;
     }

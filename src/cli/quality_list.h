@@ -17,9 +17,8 @@ struct ica_quality_row {
     /* For outliers only */
     double outlier_score;
     double atypicality;
-    bool shows_atypicality; /* in a table too */
-    const char *group;      /* NULL: none */
-    const char *nearest;    /* NULL: none */
+    const char *group;   /* NULL: none */
+    const char *nearest; /* NULL: none */
 };
 
 /* Parse --flag into `*flags`. Fails with ICA_EINVALID. */

@@ -171,7 +171,6 @@ struct ica_settings {
     const char *title;
     uint64_t max_model_bytes;
     bool fail_fast;
-    bool all_models; /* also list the untested models that are not installed */
     bool trust;
     bool force;
     const char *from_blobs;

@@ -38,7 +38,7 @@ const struct ica_command_info ica_models_subcommands[] = {
              "were never tested with their published weights are hidden until installed.\n",
      .examples = "  image-cluster-ai models list\n",
      .options = {{.name = "format", .help = "output format: table, json or csv"},
-                 {.name = "all"}, {.name = "models-dir"}}},
+                 {.name = "models-dir"}}},
 
     {.name = "show", .summary = "print the details of a model",
      .usage = {"[OPTION]... NAME"},

@@ -35,8 +35,7 @@ uint64_t ica_model_package_bytes(const struct ica_model_package *package)
 {
     uint64_t total = 0; /* at most ICA_MAX_MODEL_FILES * ICA_MAX_MODEL_FILE_BYTES */
     for (size_t i = 0; i < package->n_files; i++) {
-        const struct ica_model_file *file = &package->files[i];
-        total += file->size_bytes ? file->size_bytes : file->about_bytes;
+        total += package->files[i].size_bytes;
     }
     return total;
 }

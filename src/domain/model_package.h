@@ -18,12 +18,10 @@
 struct ica_model_file {
     char name[ICA_MAX_MODEL_FILE_NAME];
     uint64_t size_bytes;   /* 0 when it is not known yet */
-    uint64_t about_bytes;  /* approximate size if the exact one is unknown; else 0 */
     uint64_t memory_bytes; /* for a graph: size of the weights that it loads; 0 when unknown */
     char sha256[ICA_SHA256_HEX_SIZE]; /* lower-case hex; "" when it is not known yet */
     char url[ICA_MAX_MODEL_URL];      /* download URL, or "" */
     bool is_optional;                 /* the model can be used without it */
-    bool has_one_source;              /* no second source confirms the hash */
 };
 
 /* Rises when the graphs that the program builds from a checkpoint become faster. */
@@ -46,8 +44,6 @@ struct ica_model_package {
     char text_graph[ICA_MAX_MODEL_FILE_NAME]; /* one of `files` */
     char tokenizer[ICA_MAX_MODEL_FILE_NAME];  /* one of `files`; for a captioner, its vocabulary */
     char int8_text_graph[ICA_MAX_MODEL_FILE_NAME]; /* `text_graph` quantized; "" for none */
-    bool is_unverified;     /* the manifest's author never checked the URLs or hashes */
-    bool is_untested;       /* has never run with its published weights, so it is not recommended */
     bool is_complete;       /* tensors, dimension and hashes are known; else a pull finds them */
     bool needs_convert;     /* converted from a Python package by tools/setup.sh */
     bool merges_tokens;     /* the int8 image graph of a checkpoint trades accuracy for speed */
@@ -67,7 +63,7 @@ bool ica_model_file_is_as_promised(const struct ica_model_file *promised,
 /* Whether every file has a download URL. */
 bool ica_model_package_is_pullable(const struct ica_model_package *package);
 
-/* Total size of the files, using approximate sizes where necessary. */
+/* Total size of the files whose size is known. */
 uint64_t ica_model_package_bytes(const struct ica_model_package *package);
 
 /* Roughly the memory that one of its graphs takes when it is loaded. */

@@ -85,7 +85,7 @@ async function assertGood(page, what) {
   await assertAccessible(page, what);
 }
 
-pageTest("duplicates are compared, decided by key and listed", at("duplicates"), {}, async (page) => {
+pageTest("duplicates are compared, decided by key and listed", at("clean-up"), {}, async (page) => {
   const view = page.locator("ic-clean-up");
   await view.getByText(t("cleanUp.position.duplicates", { index: 1, count: COPIES })).waitFor();
   await view.getByText(t("copies.suggested", { why: t("lightbox.merits.compression") })).waitFor();
@@ -124,7 +124,7 @@ pageTest("duplicates are compared, decided by key and listed", at("duplicates"),
   assert.deepEqual(namesIn(archive).map((name) => basename(name)), ["groups.csv", basename(path)]);
 });
 
-pageTest("a copy is not listed when the one that stays has gone meanwhile", at("duplicates"),
+pageTest("a copy is not listed when the one that stays has gone meanwhile", at("clean-up"),
   { widths: [1440], tolerate: /status of 404/ }, async (page) => {
     const view = page.locator("ic-clean-up");
     await view.locator("[data-section=duplicates]").getByText(String(COPIES)).waitFor();
@@ -361,7 +361,7 @@ pageTest("a correction of the folders is in the exports for training", () => ser
   assert.ok(names.includes(target), names.join());
 });
 
-pageTest("former addresses open the views that replaced theirs", () => server.url, { widths: [1440] }, async (page) => {
+pageTest("an address leads to the trips, or to a group of another grouping", () => server.url, { widths: [1440] }, async (page) => {
   const client = new Client(page);
   const open = async (address, tab) => {
     await page.goto("about:blank"); // Otherwise the last view could be taken for this one.
@@ -369,12 +369,6 @@ pageTest("former addresses open the views that replaced theirs", () => server.ur
     await page.locator(".kept-views [aria-current=page]", { hasText: t(`tabs.${tab}`) }).waitFor();
   };
   const { groups: [group] } = await ask(`collections/${collection.id}/groups`);
-  await open("duplicates", "review");
-  await page.locator("ic-clean-up [data-section=duplicates][aria-pressed=true]").waitFor();
-  await open("outliers", "review");
-  await page.locator(".queues [aria-pressed=true]").waitFor();
-  await open("labels", "review");
-  await page.getByRole("radio", { name: t("mine.from.folders"), checked: true }).waitFor();
   await open("events", "groups");
   await page.getByRole("button", { name: t("byEvent.title"), pressed: true }).waitFor();
   await open(`?group=${group.id}`, "groups"); // The trips are the chosen grouping now.

@@ -55,8 +55,6 @@ before(async () => {
   symlinkSync(join(ROOT, "data/concepts"), join(data, "concepts"));
   const manifest = await openHub();
   writeFileSync(join(data, "models", `${WORDS}.json`), JSON.stringify(manifest));
-  writeFileSync(join(data, "models", "never-run.json"), JSON.stringify({ ...manifest, name: "never-run",
-    title: "Never run", licence: "Apache-2.0", choice: "best", untested: true }));
   cpSync(join(MODELS, SMALL), join(store, SMALL), { recursive: true });
   samples().slice(0, N_PHOTOS).forEach((path) => photos.file(basename(path), readFileSync(path)));
   server = await Server.start("--data-dir", data, "--models-dir", store, "--model", SMALL,
@@ -86,11 +84,6 @@ pageTest("a model that reads words comes from the page", () => `${server.url}#/c
     await page.getByLabel(t("find.words")).fill("a red shoe");
     await view.getByRole("button", { name: t("models.get") }).click();
     await dialog.getByText(/MIT$/).waitFor();
-    await eventually(async () => {
-      const [tested, untested] = await dialog.getByRole("listitem").allInnerTexts();
-      assert.ok(!tested.includes(t("models.untested")), tested);
-      assert.ok(untested.includes(t("models.untested")) && !untested.includes(t("models.best")), untested);
-    });
     await assertFits(page, "the models");
     await assertAccessible(page, "the models");
     await dialog.getByRole("button", { name: `${t("models.download")}: Tiny CLIP` }).click();

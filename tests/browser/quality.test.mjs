@@ -40,7 +40,7 @@ pageTest("a collection is filtered by a flag", () => `${server.url}#/c/${collect
     await assertAccessible(page, "quality-filter");
   });
 
-pageTest("a blank photo is among the bad shots, with its flag", () => `${server.url}#/c/${collection.id}/outliers`, { widths: [1440] },
+pageTest("a blank photo is among the bad shots, with its flag", () => `${server.url}#/c/${collection.id}/review`, { widths: [1440] },
   async (page) => {
     await page.locator(".queues [data-section=bad_shots]").click();
     await page.locator(".clean-up-strip button").last().click();

@@ -211,10 +211,12 @@ pageTest("My groups start from folders or names, keep what is confirmed, and ope
     const view = page.locator("ic-review");
     const sizesOn = async (one) => Object.fromEntries((await one.groups()).map(({ title, count }) => [title, count]));
 
-    // The link of the former view of labels leads to the start from folders.
-    await page.goto(`${server.url}#/c/${id}/labels`);
-    await page.getByRole("radio", { name: t("mine.from.folders"), checked: true }).waitFor();
+    await page.goto(`${server.url}#/c/${id}`);
+    await client.pickGrouping(t("mine.short"));
+    await page.getByRole("radio", { name: t("mine.from.folders") }).check();
     await client.button("mine.start").click();
+    await client.waitForGrouping(t("mine.short"));
+    await page.goto(`${server.url}#/c/${id}/review`);
     await view.getByText(t("review.of", { name: t("mine.title") })).waitFor();
     const { images } = await ask(`collections/${id}/images`);
     await view.locator(`[data-image="${images.find(({ name }) => name.endsWith(misfiled)).id}"]`).waitFor();

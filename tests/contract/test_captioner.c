@@ -95,10 +95,9 @@ static void install(struct fixture *fixture)
     struct ica_error err = {0};
     assert_non_null(mkdtemp(fixture->store));
     assert_int_equal(ica_file_model_store_open(&tools.store, fixture->store, NULL), ICA_OK);
-    enum ica_status status =
-        ica_add_checkpoint(&tools, &request, NULL, &added.model, &added.package, &err);
-    assert_string_equal(err.text, "");
-    assert_int_equal(status, ICA_OK);
+    if (ica_add_checkpoint(&tools, &request, NULL, &added.model, &added.package, &err)) {
+        fail_msg("%s", err.text);
+    }
     ica_model_store_destroy(tools.store);
     (void)snprintf(fixture->folder, sizeof fixture->folder, "%s/" NAME, fixture->store);
 }

@@ -39,7 +39,7 @@ static bool is_pinned(const struct ica_model_package *package)
         const struct ica_model_file *file = &package->files[i];
         const char *revision = strstr(file->url, "/resolve/");
         if (!revision || strspn(revision + strlen("/resolve/"), "0123456789abcdef") != 40 ||
-            !file->sha256[0] || file->size_bytes + file->about_bytes == 0) {
+            !file->sha256[0] || file->size_bytes == 0) {
             return false;
         }
     }
@@ -70,9 +70,9 @@ static void test_own_promises_can_be_kept(void **state)
             assert_memory_equal(entry->package.files[k].url, "https://", 8);
         }
         assert_true(entry->package.use[0] != 0);
-        assert_true(entry->package.is_unverified || is_pinned(&entry->package));
+        assert_true(is_pinned(&entry->package));
     }
-    assert_true(n_promises >= 16);
+    assert_true(n_promises >= 5);
     ica_manifest_catalogue_close(catalogue);
 }
 
@@ -307,7 +307,6 @@ static void test_wrong_manifests(void **state)
          "files[].name"},
         {GOOD_HEAD GOOD_SIZES "\"title\":7," GOOD_FILES, "title"},
         {GOOD_HEAD GOOD_SIZES "\"title\":\"a\\u001b[0m\"," GOOD_FILES, "title"},
-        {GOOD_HEAD GOOD_SIZES "\"unverified\":\"no\"," GOOD_FILES, "unverified"},
         {GOOD_HEAD GOOD_SIZES "\"int8_graph\":\"q.xml\"," GOOD_FILES, "int8_graph"},
         {GOOD_HEAD GOOD_SIZES "\"files\":[{\"name\":\"g.xml\",\"size\":1,\"sha256\":\"" HASH
                               "\",\"optional\":1}]}",
@@ -326,11 +325,6 @@ static void test_wrong_manifests(void **state)
         {GOOD_HEAD SIZES FLOATS "\"mean\":0,\"scale\":1e300," GOOD_FILES, "scale"},
         {GOOD_HEAD SIZES FLOATS "\"mean\":0," GOOD_FILES, "scale"},
         {PROMISE_HEAD "\"files\":[{\"name\":\"g.onnx\"}]}", "size"},
-        {PROMISE_HEAD "\"files\":[{\"name\":\"g.onnx\",\"url\":\"https://a/b\",\"about\":-1}]}",
-         "about"},
-        {PROMISE_HEAD "\"files\":[{\"name\":\"g.onnx\",\"url\":\"https://a/b\",\"sha256\":\"" HASH
-                      "\",\"one_source\":1}]}",
-         "one_source"},
         {PROMISE_HEAD "\"files\":[{\"name\":\"g.onnx\",\"size\":1,\"sha256\":\"" HASH "\"}]}",
          "url"},
     };

@@ -179,13 +179,13 @@ class Answers(CollectionTest):
         self.assertEqual(self.review()["confirmed"], 2)
         self.assertEqual({row["path"] for row in self.outliers()}, {*shots("clock"), *shots("mug"), *shots("mushroom")[2:]})
 
-    def test_a_threshold_applies_to_either_score_of_an_outlier(self):
+    def test_a_threshold_applies_to_the_score_of_an_outlier_and_not_its_atypicality(self):
         shown = {image["id"]: image["outlier_score"] for image in json.loads(self.command("show", "photos", "-f", "json"))["images"]}
         every = self.outliers()
         for row in every:
             self.assertAlmostEqual(row["atypicality"], shown[row["path"]], places=4)
-        reaching = [row for row in every if max(row["outlier_score"], row["atypicality"]) >= 0.05]
-        self.assertTrue(any(row["outlier_score"] < 0.05 for row in reaching) and len(reaching) < len(every), every)
+        reaching = [row for row in every if row["outlier_score"] >= 0.05]
+        self.assertTrue(any(row["outlier_score"] < 0.05 <= row["atypicality"] for row in every), every)
         self.assertEqual(self.outliers("--threshold", "0.05"), reaching)
 
     def test_being_atypical_makes_an_outlier_only_in_groups_that_people_made(self):

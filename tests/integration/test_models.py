@@ -116,18 +116,14 @@ class ModelsTest(unittest.TestCase):
         (self.data / "models" / f"{name}.json").write_text(json.dumps(manifest))
         return content
 
-    def play_hub(self, name, *files, **members):
-        """Serve these files where the program's own entry `name` says that its files are, on this
-        machine and with hashes of their own."""
-        path = self.data / "models" / f"{name}.json"
-        manifest = {**json.loads(path.read_text()), **members}
-        self.assertEqual(len(manifest["files"]), len(files))
-        for file, content in zip(manifest["files"], map(pathlib.Path.read_bytes, files)):
-            where = file["url"].removeprefix("https://huggingface.co")
-            self.server.files[where] = content
-            file.update(url=f"http://127.0.0.1:{self.server.server_port}{where}",
-                        size=len(content), sha256=hashlib.sha256(content).hexdigest())
-        path.write_text(json.dumps(manifest))
+    def play_hub(self, name, files, **members):
+        """An entry of the catalogue for `files`, {name: path}, which the server has. The first is its graph."""
+        manifest = {"name": name, "version": "1", "licence": "Apache-2.0", "graph": next(iter(files)), "files": [], **members}
+        for file, path in files.items():
+            content = self.server.files["/" + file] = path.read_bytes()
+            manifest["files"].append({"name": file, "url": f"http://127.0.0.1:{self.server.server_port}/{file}",
+                                      "size": len(content), "sha256": hashlib.sha256(content).hexdigest()})
+        (self.data / "models" / f"{name}.json").write_text(json.dumps(manifest))
         return manifest
 
     def wait_for_part(self):
@@ -287,10 +283,11 @@ class ModelsTest(unittest.TestCase):
         self.assertEqual(self.listed()["offered"]["state"]["installed"], "pull")
 
     def test_a_newcomers_two_commands(self):
-        name = "siglip-base-patch16-224-int8"
+        name = "words"
         self.assertRegex(self.good(), r"text search +siglip-base-patch16-224 ")
-        self.play_hub(name, TINY / "siglip-tiny" / "model.onnx", TINY / "siglip-tiny" / "text.onnx",
-                      TOKENIZERS / "siglip.json", input_size=48, dimension=16)
+        self.play_hub(name, {"vision_model.onnx": TINY / "siglip-tiny" / "model.onnx",
+                             "text.onnx": TINY / "siglip-tiny" / "text.onnx", "tokenizer.json": TOKENIZERS / "siglip.json"},
+                      preset="siglip", input_size=48, dimension=16, text={"graph": "text.onnx", "tokenizer": "tokenizer.json"})
         pulled = self.models("pull", name)
         self.assertEqual(pulled.returncode, OK, pulled.stderr)
         first, *others = pulled.stderr.splitlines()
@@ -307,9 +304,10 @@ class ModelsTest(unittest.TestCase):
 
     def test_pictures_and_words_in_one_graph(self):
         """As TinyCLIP is published: the towers become graphs of their own."""
-        name = "tinyclip-vit-8m-16"
+        name = "both"
         both = GRAPHS / "both-towers.onnx"
-        self.play_hub(name, both, TOKENIZERS / "clip.json", input_size=32, dimension=8)
+        self.play_hub(name, {"model.onnx": both, "tokenizer.json": TOKENIZERS / "clip.json"}, preset="clip",
+                      input_size=32, dimension=8, text={"graph": "model.onnx", "tokenizer": "tokenizer.json"})
         self.good("pull", name)
         shown = json.loads(self.good("show", name, "-f", "json"))
         self.assertEqual(sorted(file["name"] for file in shown["files"]),
@@ -332,9 +330,9 @@ class ModelsTest(unittest.TestCase):
         self.assertIn(" ok ", self.good("verify", "eight-bits"))
 
     def test_another_file_than_the_published_one(self):
-        name = "dinov2-vits14-int8"
-        (file,) = self.play_hub(name, TINY / "dinov2-tiny" / "model.onnx", input_size=42,
-                                dimension=24)["files"]
+        name = "changed"
+        (file,) = self.play_hub(name, {"model.onnx": TINY / "dinov2-tiny" / "model.onnx"}, preset="dinov2",
+                                input_size=42, dimension=24)["files"]
         (where,) = self.server.files
         content = self.server.files[where][:-1] + b"x"
         self.server.files[where] = content
@@ -342,19 +340,6 @@ class ModelsTest(unittest.TestCase):
         self.assertIn(file["sha256"], said)
         self.assertIn(hashlib.sha256(content).hexdigest(), said)
         self.assertEqual(self.listed()[name]["state"]["installed"], "pull")
-
-    def test_what_is_known_of_a_file_is_said(self):
-        manifest = self.play_hub("dinov2-with-registers-vitl14", GRAPHS / "tokens.onnx",
-                                 input_size=28, dimension=8)
-        (file,) = manifest["files"]
-        self.assertTrue(file["one_source"])
-        file.update(about=file.pop("size"))
-        (self.data / "models" / "dinov2-with-registers-vitl14.json").write_text(json.dumps(manifest))
-        pulled = self.models("pull", "dinov2-with-registers-vitl14")
-        self.assertEqual(pulled.returncode, OK, pulled.stderr)
-        self.assertIn("1 file, about 530 B, ", pulled.stderr)
-        self.assertIn("only one source gives its hash", pulled.stderr)
-        self.assertIn("by one source only", self.good("show", "dinov2-with-registers-vitl14"))
 
     def test_pull_through_a_mirror_of_the_hub(self):
         content = self.offer(padding=1 << 20)
@@ -373,51 +358,24 @@ class ModelsTest(unittest.TestCase):
         (record,) = self.folder.glob("kept/hashes/*")  # the first run need not hash it again
         self.assertIn(hashlib.sha256(content).hexdigest(), record.read_text())
 
-    def test_untested_entries_are_marked_and_not_recommended(self):
-        name = "clip-vit-b-32"
-        path = self.data / "models" / f"{name}.json"
-        path.write_text(json.dumps({**json.loads(path.read_text()), "choice": "best of all"}))
-        table, choices = self.good("--all").split("Recommended:")
-        marked = {line.split()[0] for line in table.splitlines() if line.endswith("(untested)")}
-        untested = {key for key, entry in self.listed().items() if entry["untested"]}
-        self.assertIn(name, marked & untested)
-        self.assertNotIn("siglip-base-patch16-224", marked | untested)
-        self.assertEqual(untested & set(choices.split()), set())
-        self.assertIn("untested:", self.good("show", name))
-        self.assertNotIn("untested", self.good("show", "siglip-base-patch16-224"))
-
-    def test_untested_entries_are_hidden_until_installed(self):
-        document = json.loads(self.good("-f", "json"))
-        models = {entry["name"]: entry for entry in document["models"] + document["captioners"] + document["analysers"]}
-        hidden = {name for name, entry in models.items() if entry["untested"]}
-        self.assertEqual(models.keys() - self.good().split(), hidden)
-        self.assertIn(f"{len(hidden)} untested models are hidden", self.good())
-        self.assertEqual(models.keys() - self.good("list", "--all").split(), set())
-        self.assertNotIn("hidden", self.good("--all"))
-        self.assertEqual({row.split(",")[0] for row in self.good("-f", "csv").splitlines()[1:]}, set(models))
-        name = "dinov2-with-registers-vits14"
-        self.play_hub(name, GRAPHS / "tokens.onnx", input_size=28, dimension=8)
-        self.good("pull", name)
-        self.assertRegex(self.good(), f"{name} .* yes ")
-        self.assertIn(f"{len(hidden) - 1} untested models are hidden", self.good())
-
-    def test_an_entry_that_nobody_has_confirmed(self):
-        """It is not recommended, but programs that know its name go on working."""
-        name = "dinov2-with-registers-vitb14"
-        self.assertNotIn(name, self.good())
-        self.assertEqual(self.listed()[name]["state"]["installed"], "pull")
-        manifest = self.play_hub(name, GRAPHS / "tokens.onnx", input_size=28, dimension=8)
-        del manifest["files"][0]["size"], manifest["files"][0]["sha256"]
-        (self.data / "models" / f"{name}.json").write_text(json.dumps(manifest))
-        self.bad(CANCELLED, "size unknown", "pull", name)
-        self.good("pull", name, "--trust")
-        self.assertIn(name, self.good())
+    def test_a_pulled_model_outlives_its_entry_in_the_catalogue(self):
+        self.offer(untested=True)  # as the entries of 0.7.0 that are gone
+        self.good("pull", "offered")
+        embed = self.command("embed", "--quiet", "--no-cache", "--model", "offered", ROOT / "samples" / "mug-1.jpg")
+        before = subprocess.check_output(embed, env=self.environment(), timeout=TIMEOUT_S)
+        (self.data / "models" / "offered.json").unlink()
+        self.assertEqual(subprocess.check_output(embed, env=self.environment(), timeout=TIMEOUT_S), before)
+        self.assertRegex(self.good(), "offered .* yes ")
+        self.assertIn(" ok ", self.good("verify", "offered"))
+        self.good("remove", "offered")
+        self.assertNotIn("offered", self.listed())
 
     def test_a_hash_nobody_knows_has_to_be_trusted(self):
         content = self.offer(known=False)
         said = self.bad(CANCELLED, "not trusted", "pull", "offered")
         self.assertIn(hashlib.sha256(content).hexdigest(), said)
         self.assertIn("--trust", said)
+        self.assertIn("size unknown", said)
         before = len(self.server.requests)
         self.good("pull", "offered", "--trust")
         self.assertEqual(len(self.server.requests), before)  # it had been kept

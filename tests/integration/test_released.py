@@ -5,7 +5,6 @@ values, exit codes, routes with their parameters, and response fields."""
 import json
 import os
 import pathlib
-import shutil
 import subprocess
 import tempfile
 import unittest
@@ -19,24 +18,6 @@ RELEASED = pathlib.Path(support.HERE).parent / "data" / "released"
 def run(*arguments, **variables):
     return subprocess.run([PROGRAM, *arguments], capture_output=True, check=False, text=True,
                           env={**os.environ, **variables}, timeout=support.ANSWER_TIMEOUT_S)
-
-
-class Data(unittest.TestCase):
-    def test_the_data_folder_of_0_4_0_is_read_with_its_edits(self):
-        """It had one file of text embeddings, two tables fewer, and no word for an unnamed group."""
-        bundled = pathlib.Path(PROGRAM).parents[1] / "share/image-cluster-ai"
-        with tempfile.TemporaryDirectory() as data:
-            for name in ("models", "weights"):
-                pathlib.Path(data, name).symlink_to(bundled / name)
-            tables = shutil.copytree(bundled / "concepts", pathlib.Path(data, "concepts"),
-                                     ignore=shutil.ignore_patterns("attributes.tsv", "typical-photo.*", "specific-names.tsv", "deep-names.tsv", "*-[2-9].i8"))
-            vectors, = tables.glob("*-1.i8")
-            vectors.rename(tables / vectors.name.replace("-1.i8", ".i8"))
-            for path in tables.glob("words.*.tsv"):
-                path.write_bytes(path.read_bytes().replace(b"word\tunnamed group", b"#").replace(b"\tcanecas", b"\tcanequinhas"))
-            done = run("cluster", support.SAMPLES, "--language", "pt", "--data-dir", data)
-        self.assertEqual(done.returncode, 0, done.stderr)
-        self.assertIn("canequinhas", done.stdout)
 
 
 class Options(unittest.TestCase):

@@ -39,8 +39,11 @@ class Interfaces(unittest.TestCase):
         cls.addClassCleanup(folder.cleanup)
         cls.options = install_stand_in(pathlib.Path(folder.name, "data"))
         shrink_default_model(cls.options["data_dir"])
+        tables = cls.options["data_dir"] / "concepts"
         for table in ("specific-names.tsv", "deep-names.tsv"):  # most of the time would go into them
-            (cls.options["data_dir"] / "concepts" / table).unlink()
+            (tables / table).write_text("# no names\n")
+        attributes = tables / "attributes.tsv"  # its facets refer to those names
+        attributes.write_bytes(attributes.read_bytes().partition(b"\nfacet\t")[0])
         cls.files = [pathlib.Path(folder.name, f"{n:03}.jpg") for n in range(N_IMAGES)]
         photos, numbers = [Image.open(path).resize((96, 96)) for path in SAMPLES], random.Random(0)
         for file in cls.files:

@@ -914,8 +914,6 @@ export default {
     download: "Download and use",
     use: "Use",
     best: "recommended",
-    untested: "Untested.",
-    untestedWhy: "Not tested with its published weights.",
     comes: "{title}: {done} of {total}",
     starts: "Restarting the server with {title} …",
     stop: "Stop",

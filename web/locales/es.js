@@ -926,8 +926,6 @@ export default {
     download: "Descargar y usar",
     use: "Usar",
     best: "recomendado",
-    untested: "Sin probar.",
-    untestedWhy: "Nunca se ha ejecutado con sus pesos publicados.",
     comes: "{title}: {done} de {total}",
     starts: "Reiniciando el servidor con {title} …",
     stop: "Parar",

@@ -929,8 +929,6 @@ export default {
     download: "Baixar e usar",
     use: "Usar",
     best: "recomendado",
-    untested: "Não testado.",
-    untestedWhy: "Nunca foi executado com os seus pesos publicados.",
     comes: "{title}: {done} de {total}",
     starts: "Reiniciando o servidor com {title} …",
     stop: "Parar",

@@ -23,11 +23,6 @@ struct ica_model_change {
     struct ica_model_change_state state;
 };
 
-static uint64_t file_bytes(const struct ica_model_file *file)
-{
-    return file->size_bytes ? file->size_bytes : file->about_bytes;
-}
-
 const struct ica_model_catalogue *ica_model_change_catalogue(const struct ica_model_change *change)
 {
     return change->config.catalogue;
@@ -36,7 +31,7 @@ const struct ica_model_catalogue *ica_model_change_catalogue(const struct ica_mo
 bool ica_model_change_offers(const struct ica_catalogue_entry *entry)
 {
     const struct ica_model_package *package = &entry->package;
-    bool is_known = !package->is_unverified && !package->needs_convert;
+    bool is_known = !package->needs_convert;
     for (size_t i = 0; i < package->n_files; i++) {
         is_known = is_known && package->files[i].sha256[0];
     }
@@ -53,7 +48,7 @@ static void begin_file(void *context, const struct ica_model_file *file)
     change->before_bytes = 0;
     for (size_t i = 0; i < package->n_files && strcmp(package->files[i].name, file->name) != 0;
          i++) {
-        change->before_bytes += file_bytes(&package->files[i]);
+        change->before_bytes += package->files[i].size_bytes;
     }
 }
 

@@ -176,7 +176,7 @@ const struct ica_command_info ica_collections_subcommands[] = {
              "Foreign and blank images lead the list. Those that you moved are left out.\n",
      .examples = "  image-cluster-ai collections outliers dataset -n 50\n",
      .options = {{.name = "limit"}, {.name = "grouping"},
-                 {.name = "threshold", .help = "minimum score or atypicality"},
+                 {.name = "threshold", .help = "minimum score"},
                  {.name = "format", .help = "output format: table, json or csv"},
                  {.name = "server"}}},
 

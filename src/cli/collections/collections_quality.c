@@ -76,7 +76,6 @@ static enum ica_status print_outliers(const struct ica_collection_command *comma
                                                  .quality = snapshot->images->items[at].quality,
                                                  .outlier_score = hits[i].score,
                                                  .atypicality = hits[i].atypicality,
-                                                 .shows_atypicality = request.threshold > 0,
                                                  .group = title_of(groups, groups->groups[at]),
                                                  .nearest = title_of(groups, hits[i].nearest)};
         }

@@ -25,12 +25,11 @@ void ica_bytes_format(char *text, size_t size, uint64_t bytes)
     (void)snprintf(text, size, "%.*f %s", unit > 0 ? 1 : 0, number, units[unit]);
 }
 
-void ica_file_size_format(char *text, size_t size, const struct ica_model_file *file)
+void ica_file_size_format(char *text, size_t size, uint64_t bytes)
 {
-    char bytes[24];
-    ica_bytes_format(bytes, sizeof bytes, file->size_bytes ? file->size_bytes : file->about_bytes);
-    (void)snprintf(text, size, "%s%s", file->size_bytes ? "" : "about ", bytes);
-    if (!file->size_bytes && !file->about_bytes) {
+    if (bytes > 0) {
+        ica_bytes_format(text, size, bytes);
+    } else {
         (void)snprintf(text, size, "size unknown");
     }
 }

@@ -9,7 +9,6 @@
 #include <stdint.h>
 
 #include "base/parallel.h"
-#include "domain/model_package.h"
 #include "ports/clock.h"
 
 struct ica_byte_progress {
@@ -43,7 +42,7 @@ void ica_byte_progress_format(char *line, size_t size, uint64_t first, uint64_t 
 /* "86.4 MB", in powers of 1000. */
 void ica_bytes_format(char *text, size_t size, uint64_t bytes);
 
-/* Format a model file's size; "about 1.2 GB" or "size unknown" if it is not known exactly. */
-void ica_file_size_format(char *text, size_t size, const struct ica_model_file *file);
+/* The same, but "size unknown" for 0. */
+void ica_file_size_format(char *text, size_t size, uint64_t bytes);
 
 #endif

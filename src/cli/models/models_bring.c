@@ -154,21 +154,16 @@ struct pulling {
     struct ica_byte_progress progress;
 };
 
-/* "clip-vit-b-32: 3 files, 608.0 MB, licence MIT" */
+/* "NAME: 3 files, 608.0 MB, licence MIT" */
 static void tell_whole(const struct ica_catalogue_entry *entry)
 {
     const struct ica_model_package *package = &entry->package;
-    struct ica_model_file whole = {.about_bytes = ica_model_package_bytes(package)};
-    bool is_exact = true;
     bool is_known = true;
     for (size_t i = 0; i < package->n_files; i++) {
-        is_exact = is_exact && package->files[i].size_bytes > 0;
-        is_known = is_known && package->files[i].size_bytes + package->files[i].about_bytes > 0;
+        is_known = is_known && package->files[i].size_bytes > 0;
     }
-    whole.size_bytes = is_exact ? whole.about_bytes : 0;
-    whole.about_bytes = is_known ? whole.about_bytes : 0;
     char size[32];
-    ica_file_size_format(size, sizeof size, &whole);
+    ica_file_size_format(size, sizeof size, is_known ? ica_model_package_bytes(package) : 0);
     tell("\n", "%s: %zu file%s, %s, licence %s", entry->model.name, package->n_files,
          ica_plural(package->n_files), size, entry->model.licence);
 }
@@ -177,7 +172,7 @@ static void begin_file(void *context, const struct ica_model_file *file)
 {
     struct pulling *pulling = context;
     char size[32];
-    ica_file_size_format(size, sizeof size, file);
+    ica_file_size_format(size, sizeof size, file->size_bytes);
     ica_byte_progress_begin(&pulling->progress, file->name);
     if (pulling->settings->quiet) {
         return;
@@ -186,8 +181,7 @@ static void begin_file(void *context, const struct ica_model_file *file)
         pulling->has_told = true;
         tell_whole(pulling->entry);
     }
-    tell("\n", "Pulling %s (%s%s)", file->name, size,
-         file->has_one_source ? "; only one source gives its hash" : "");
+    tell("\n", "Pulling %s (%s)", file->name, size);
 }
 
 /* Only a person or --trust may decide this: nobody else knows whether it is the right file. */
@@ -281,9 +275,6 @@ enum ica_status ica_models_pull(struct ica_models_command *command, const char *
     }
     enum ica_status status = ica_models_find(command, name, &pulling.entry, err);
     status = status ? status : pull_entry(command, &pulling, err);
-    if (!status && pulling.entry->package.is_untested && !command->settings->quiet) {
-        tell("\n", "Note: " ICA_UNTESTED_TEXT " of this model. Check its results.");
-    }
     if (status == ICA_EUNAVAILABLE && !command->settings->fail_fast) {
         advise(command, pulling.entry);
     }

@@ -5,8 +5,6 @@
 
 #include "cli/program.h"
 
-#define ICA_UNTESTED_TEXT "this program has never been tested with the published weights"
-
 /* All pointers are borrowed from the program. */
 struct ica_models_command {
     struct ica_program *program;

@@ -41,10 +41,10 @@ static json_t *make_common(const struct ica_models_command *command,
                            const struct ica_catalogue_entry *entry)
 {
     const struct ica_model *model = &entry->model;
-    return json_pack("{s:s, s:s, s:s, s:s, s:s, s:i, s:b, s:o}", "name", model->name, "version",
+    return json_pack("{s:s, s:s, s:s, s:s, s:s, s:i, s:o}", "name", model->name, "version",
                      model->version, "title", entry->package.title, "use", entry->package.use,
-                     "licence", model->licence, "pixels", (int)model->crop.size, "untested",
-                     entry->package.is_untested, "state", make_state(command, entry));
+                     "licence", model->licence, "pixels", (int)model->crop.size, "state",
+                     make_state(command, entry));
 }
 
 static json_t *make_item(const struct ica_models_command *command,

@@ -39,18 +39,11 @@ static void append_model(const struct ica_models_command *command,
               strcmp(model->name, command->default_name) == 0 ? '*' : ' ', model->name,
               model->version, model->crop.size, output, ica_models_state(entry), size);
     ica_write_cut(out, model->licence, SIZE_MAX);
-    ica_write_text(out, entry->package.is_untested ? "  (untested)\n" : "\n");
+    ica_write_text(out, "\n");
     if (entry->problem) {
         ica_write_text(out, "    ");
         ica_write_line(out, entry->problem, SIZE_MAX);
     }
-}
-
-/* Whether the table has the model without --all. `pull` and `show` know every model. */
-static bool is_offered(const struct ica_catalogue_entry *entry)
-{
-    return !(entry->package.is_untested || entry->package.is_unverified) || entry->installed ||
-           entry->in_store;
 }
 
 /* "  finest             dinov2-vitb14                  finer differences ..." */
@@ -71,7 +64,7 @@ static void append_choices(const struct ica_model_catalogue *catalogue, struct i
     bool is_first = true;
     for (size_t i = 0; i < catalogue->n_entries; i++) {
         const struct ica_catalogue_entry *entry = &catalogue->entries[i];
-        if (!entry->package.choice[0] || entry->package.is_untested || entry->problem) {
+        if (!entry->package.choice[0] || entry->problem) {
             continue;
         }
         if (is_first) {
@@ -87,22 +80,8 @@ static void append_table(const struct ica_models_command *command, struct ica_wr
     const struct ica_model_catalogue *catalogue = command->models.catalogue;
     ica_write(out, "  %-30s %-8s %6s %6s %8s  %-5s  %-9s %9s  %s\n", "model", "version", "pixels",
               "dim", "classes", "reads", "installed", "size", "licence");
-    bool has_untested = false;
-    size_t n_hidden = 0;
     for (size_t i = 0; i < catalogue->n_entries; i++) {
-        if (command->settings->all_models || is_offered(&catalogue->entries[i])) {
-            append_model(command, &catalogue->entries[i], out);
-            has_untested |= catalogue->entries[i].package.is_untested;
-        } else {
-            n_hidden++;
-        }
-    }
-    if (has_untested) {
-        ica_write_text(out, "\n(untested): " ICA_UNTESTED_TEXT "\n");
-    }
-    if (n_hidden > 0) {
-        ica_write(out, "\n%zu untested %s hidden: see `image-cluster-ai models --all`.\n", n_hidden,
-                  n_hidden == 1 ? "model is" : "models are");
+        append_model(command, &catalogue->entries[i], out);
     }
     append_choices(catalogue, out);
 }

@@ -25,18 +25,12 @@ static void append_identity(const struct ica_catalogue_entry *entry, struct ica_
     append_line(out, "licence:", entry->model.licence);
     append_line(out, "source:", entry->package.source);
     append_line(out, "installed:", ica_models_state(entry));
-    append_line(out, "untested:", entry->package.is_untested ? ICA_UNTESTED_TEXT : "");
     append_line(out, "outdated:",
                 entry->is_outdated ? "`models verify` rebuilds it with faster graphs" : "");
     append_line(out, "problem:", entry->problem ? entry->problem : "");
     append_line(out, "folder:", entry->folder);
     append_line(out, "manifest:", entry->manifest_path);
     append_line(out, "preset:", entry->package.preset);
-    if (entry->package.is_unverified) {
-        append_line(
-            out, "unverified:",
-            "its files have no known hashes; `models pull` shows them and asks for confirmation");
-    }
 }
 
 /* The whole way from picture to numbers in one sentence. */
@@ -123,11 +117,10 @@ static void append_files(const struct ica_catalogue_entry *entry, struct ica_wri
     for (size_t i = 0; i < entry->package.n_files; i++) {
         const struct ica_model_file *file = &entry->package.files[i];
         char size[32];
-        ica_file_size_format(size, sizeof size, file);
+        ica_file_size_format(size, sizeof size, file->size_bytes);
         append_line(out, i ? "" : "files:", file->name);
-        ica_write(out, "%-13s   %s, SHA-256 %s%s\n", "", size,
-                  file->sha256[0] ? file->sha256 : "unknown",
-                  file->has_one_source ? " (by one source only)" : "");
+        ica_write(out, "%-13s   %s, SHA-256 %s\n", "", size,
+                  file->sha256[0] ? file->sha256 : "unknown");
         if (file->url[0]) {
             ica_write(out, "%-13s   ", "");
             ica_write_line(out, file->url, SIZE_MAX);

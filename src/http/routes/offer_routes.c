@@ -13,13 +13,12 @@ static json_t *describe(const struct ica_catalogue_entry *entry)
     const struct ica_model *model = &entry->model;
     const struct ica_model_package *package = &entry->package;
     bool is_captioner = ica_model_is_captioner(model);
-    return json_pack(
-        "{s:s, s:s, s:s, s:s, s:I, s:b, s:b, s:b, s:b, s:b}", "name", model->name, "title",
-        package->title, "use", package->use, "licence", model->licence, "bytes",
-        (json_int_t)ica_model_package_bytes(package), "installed", (int)entry->installed,
-        "reads_words", (int)(!is_captioner && *package->tokenizer), "writes_captions",
-        (int)is_captioner, "recommended", (int)(*package->choice && !package->is_untested),
-        "untested", (int)package->is_untested);
+    return json_pack("{s:s, s:s, s:s, s:s, s:I, s:b, s:b, s:b, s:b}", "name", model->name, "title",
+                     package->title, "use", package->use, "licence", model->licence, "bytes",
+                     (json_int_t)ica_model_package_bytes(package), "installed",
+                     (int)entry->installed, "reads_words",
+                     (int)(!is_captioner && *package->tokenizer), "writes_captions",
+                     (int)is_captioner, "recommended", *package->choice != 0);
 }
 
 /* Whether the server already uses this model. */

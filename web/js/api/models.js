@@ -5,8 +5,7 @@ import { ask } from "./collections.js";
 
 /**
  * @typedef {{name: string, title: string, use: string, licence: string, bytes: number,
- *   installed: boolean, reads_words: boolean, writes_captions: boolean, recommended: boolean,
- *   untested: boolean}} Offer
+ *   installed: boolean, reads_words: boolean, writes_captions: boolean, recommended: boolean}} Offer
  * @typedef {{name: string, state: "coming"|"ready"|"failed", done: number, total: number,
  *   message: string|null}} Change
  * @typedef {{data: {name: string, default: boolean}[], captioners: {name: string}[],

@@ -12,14 +12,12 @@ import { WorkBar } from "./collection/work-bar.js";
 const kindOf = (offer) => (offer.reads_words ? "words" : offer.writes_captions ? "captions" : "looks");
 
 /** @param {Offer} offer @param {() => void} take */
-function itemOf({ title, name, use, licence, bytes, installed, recommended, untested }, take) {
+function itemOf({ title, name, use, licence, bytes, installed, recommended }, take) {
   const label = t(installed ? "models.use" : "models.download");
   return element("li", {}, element("div", { className: "words" }, element("strong", {}, title || name),
     element("p", { className: "hint", lang: "en" }, use),
     element("p", { className: "hint" }, [recommended && t("models.best"), !installed && formatSize(bytes), licence]
-      .filter(Boolean).join(" · ")),
-    ...(untested ? [element("p", { className: "hint" }, element("strong", {}, t("models.untested")), " ",
-      t("models.untestedWhy"))] : [])),
+      .filter(Boolean).join(" · "))),
   button("button small", label, take, { "aria-label": `${label}: ${title || name}` }));
 }
 
@@ -72,8 +70,7 @@ export function chooseModel({ onlyWords = false } = {}) {
     const kinds = onlyWords ? ["words"] : ["words", "captions", "looks"];
     const parts = kinds.flatMap((kind) => {
       const some = offered.filter((one) => kindOf(one) === kind)
-        .sort((a, b) => Number(b.recommended) - Number(a.recommended) || Number(a.untested) - Number(b.untested)
-          || a.bytes - b.bytes);
+        .sort((a, b) => Number(b.recommended) - Number(a.recommended) || a.bytes - b.bytes);
       return some.length ? [element("h3", {}, t(`models.${kind}`)), element("ul", {}, ...some.map((offer) =>
         itemOf(offer, () => attempt(async () => follow(await useModel(offer.name), titleOf(offer.name))))))] : [];
     });

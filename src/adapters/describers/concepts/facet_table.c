@@ -134,16 +134,10 @@ static enum ica_status read_typical_photo(struct ica_name_tree *tree, const char
     return status;
 }
 
-/* The data of earlier versions, which --data-dir may name, has no facets. Their branches include
- * names of the optional tables. */
 enum ica_status ica_facets_read(struct ica_name_tree *tree, const char *data_dir,
                                 struct ica_vector_cache *embeddings, struct ica_scratch *memory,
                                 struct ica_error *err)
 {
-    if (!ica_table_exists(data_dir, TYPICAL_PHOTO) ||
-        !ica_table_exists(data_dir, "deep-names.tsv")) {
-        return ICA_OK;
-    }
     struct ica_scratch scratch = {0};
     struct reader self = {tree,
                           .facets = ica_scratch_array(memory, MAX_FACETS, sizeof *self.facets),

@@ -102,13 +102,9 @@ static enum ica_status add_names(struct ica_name_tree *tree, const struct row ro
     return ica_prompts_look_up(tree->vocabulary, embeddings, prompts, n, vectors, err);
 }
 
-/* The data of earlier versions, which --data-dir may name, lacks these tables. */
 static enum ica_status append_rows(struct ica_table *table, const char *data_dir, const char *file,
                                    void **rows, size_t *n, struct ica_error *err)
 {
-    if (!ica_table_exists(data_dir, file)) {
-        return ICA_OK;
-    }
     enum ica_status status = ica_table_open(table, data_dir, file, err);
     return status ? status : ica_table_parse(table, parse_row, sizeof(struct row), rows, n, err);
 }

@@ -4,7 +4,6 @@
 
 #include <stdio.h>
 #include <string.h>
-#include <unistd.h>
 
 #include "base/file_io.h"
 #include "base/memory.h"
@@ -44,13 +43,6 @@ enum ica_status ica_table_open(struct ica_table *table, const char *data_dir, co
     enum ica_status status = read_file(&table->text, table->path, err);
     table->rest = (char *)table->text.data;
     return status;
-}
-
-bool ica_table_exists(const char *data_dir, const char *file)
-{
-    char path[ICA_MAX_TABLE_PATH];
-    return snprintf(path, sizeof path, "%s/%s", data_dir, file) < (int)sizeof path &&
-           access(path, F_OK) == 0;
 }
 
 void ica_table_clear(struct ica_table *table)

@@ -27,9 +27,6 @@ struct ica_table {
 enum ica_status ica_table_open(struct ica_table *table, const char *data_dir, const char *file,
                                struct ica_error *err) ICA_MUST_CHECK;
 
-/* For tables that the data of version 0.4.0 lacks, which --data-dir may name. */
-bool ica_table_exists(const char *data_dir, const char *file);
-
 void ica_table_clear(struct ica_table *table);
 
 /* Go to the next line, unless `*status` is a failure already. False at the end and on failure;

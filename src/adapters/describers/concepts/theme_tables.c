@@ -328,29 +328,11 @@ static enum ica_status embed_prompts(struct reader *reader, float **out, struct 
     return ica_prompts_look_up(vocabulary, reader->embeddings, reader->prompts, n, *out, err);
 }
 
-/* Without their table, the colours have the embeddings of text search. */
 static enum ica_status read_colours(struct reader *reader, const char *data_dir,
                                     struct ica_error *err)
 {
-    struct ica_name_tree *tree = reader->tree;
-    if (ica_table_exists(data_dir, "attributes.tsv")) {
-        enum ica_status status = read_rows(reader, data_dir, "attributes.tsv", read_colour, err);
-        return status ? status : embed_prompts(reader, &tree->colour_embeddings, err);
-    }
-    const struct ica_vocabulary *vocabulary = tree->vocabulary;
-    float *rows = tree->colour_embeddings =
-        ica_array_new(ICA_COLOUR_COUNT, vocabulary->dim * sizeof *rows);
-    tree->n_colours = ICA_COLOUR_COUNT;
-    for (size_t c = 0; rows && c < ICA_COLOUR_COUNT; c++) {
-        const char *colour = tree->wordings[ICA_LANGUAGE_EN].colours[c].masculine;
-        for (size_t i = vocabulary->n_names; i < vocabulary->n; i++) {
-            if (strcmp(vocabulary->entries[i].english, colour) == 0) {
-                memcpy(rows + c * vocabulary->dim, vocabulary->embeddings + i * vocabulary->dim,
-                       vocabulary->dim * sizeof *rows);
-            }
-        }
-    }
-    return rows ? ICA_OK : ica_error_nomem(err, "the colours");
+    enum ica_status status = read_rows(reader, data_dir, "attributes.tsv", read_colour, err);
+    return status ? status : embed_prompts(reader, &reader->tree->colour_embeddings, err);
 }
 
 enum ica_status ica_theme_tables_read(struct ica_name_tree *tree, const char *data_dir,

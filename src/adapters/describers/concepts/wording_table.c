@@ -25,7 +25,7 @@ static const struct place {
               {"word", "and before i", ROW_WORD, true, INTO(and_before_i)},
               {"word", "more", ROW_WORD, false, INTO(more)},
               {"word", "other photos", ROW_WORD, false, INTO(other)},
-              {"word", "unnamed group", ROW_WORD, true, INTO(unnamed)},
+              {"word", "unnamed group", ROW_WORD, false, INTO(unnamed)},
               {"adjective", "blank", ROW_FORMS, false, INTO(blank)},
               {"name", "picture", ROW_NOUN, false, INTO(picture)},
               {"modifier", "beige", ROW_FORMS, true, INTO(colours[ICA_COLOUR_COUNT])},
@@ -180,9 +180,6 @@ enum ica_status ica_wording_table_read(struct ica_wording *wording,
         status = read_row(&table, wording, translations, filled, err);
     }
     ica_table_clear(&table);
-    if (!*wording->unnamed) { /* as in the data of version 0.4.0 */
-        memcpy(wording->unnamed, wording->other, sizeof wording->unnamed);
-    }
     if (!status) {
         status = check_filled(filled, table.path, err);
     }

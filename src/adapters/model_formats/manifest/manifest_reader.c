@@ -100,15 +100,12 @@ static void read_content(const struct ica_json_document *manifest, const json_t 
     bool is_pullable = file->url[0] != 0;
     if (!is_pullable || json_object_get(object, "size")) {
         ica_member_size(manifest, object, "size", 1, ICA_MAX_MODEL_FILE_BYTES, &file->size_bytes);
-    } else if (json_object_get(object, "about")) {
-        ica_member_size(manifest, object, "about", 1, ICA_MAX_MODEL_FILE_BYTES, &file->about_bytes);
     }
     bool is_missing = !hash || (json_is_string(hash) && json_string_length(hash) == 0);
     if (is_pullable && is_missing) {
         return;
     }
     ica_member_text(manifest, object, "sha256", file->sha256, sizeof file->sha256);
-    ica_member_bool(manifest, object, "one_source", &file->has_one_source);
     ica_member_require(manifest, is_sha256(file->sha256), "files[].sha256",
                        "64 lower-case hexadecimal digits");
 }
@@ -207,8 +204,6 @@ static void read_identity(const struct ica_json_document *manifest, struct ica_m
     ica_member_optional(manifest, root, "architecture", package->architecture,
                         sizeof package->architecture);
     ica_member_optional(manifest, root, "class_set", package->class_set, sizeof package->class_set);
-    ica_member_bool(manifest, root, "unverified", &package->is_unverified);
-    ica_member_bool(manifest, root, "untested", &package->is_untested);
     ica_member_bool(manifest, root, "token_merging", &package->merges_tokens);
     if (json_object_get(root, "graph_version")) {
         ica_member_size(manifest, root, "graph_version", 1, UINT32_MAX, &package->graph_version);

@@ -55,9 +55,6 @@ static int put_files(json_t *root, const struct ica_model_package *package)
         if (file->is_optional) {
             failed |= json_object_set_new(object, "optional", json_true());
         }
-        if (file->has_one_source) {
-            failed |= json_object_set_new(object, "one_source", json_true());
-        }
     }
     return failed | put_text(root, "graph", package->graph) |
            put_text(root, "weights", package->weights) |

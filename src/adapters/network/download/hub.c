@@ -14,13 +14,10 @@
 
 #define BLANKS " \t\r\n"
 
-/* The first of two variables that is set and not empty, or NULL. `older` may be NULL. */
-static const char *get_env(const char *name, const char *older)
+/* The variable's value; NULL if it is not set or empty. */
+static const char *get_env(const char *name)
 {
     const char *value = getenv(name);
-    if (!(value && *value) && older) {
-        value = getenv(older);
-    }
     return value && *value ? value : NULL;
 }
 
@@ -59,15 +56,14 @@ static void set_token(struct ica_hub *hub, const char *text, const char *setting
 
 static void read_token(struct ica_hub *hub, const char *home)
 {
-    const char *token = get_env("HF_TOKEN", "HUGGING_FACE_HUB_TOKEN");
+    const char *token = get_env("HF_TOKEN");
     if (token) {
         set_token(hub, token, "HF_TOKEN");
-        (void)snprintf(hub->token_source, sizeof hub->token_source, "%s",
-                       get_env("HF_TOKEN", NULL) ? "HF_TOKEN" : "HUGGING_FACE_HUB_TOKEN");
+        (void)snprintf(hub->token_source, sizeof hub->token_source, "HF_TOKEN");
         return;
     }
     struct ica_buffer text = {.max_bytes = ICA_HUB_MAX_TOKEN};
-    choose_path(hub->token_source, get_env("HF_TOKEN_PATH", NULL), home, "token");
+    choose_path(hub->token_source, get_env("HF_TOKEN_PATH"), home, "token");
     if (ica_file_read(hub->token_source, &text, NULL) == ICA_OK) {
         set_token(hub, ica_buffer_text(&text), "The Hugging Face token file");
     }
@@ -76,7 +72,7 @@ static void read_token(struct ica_hub *hub, const char *home)
 
 static void read_endpoint(struct ica_hub *hub)
 {
-    const char *endpoint = get_env("HF_ENDPOINT", NULL);
+    const char *endpoint = get_env("HF_ENDPOINT");
     if (!endpoint) {
         return;
     }
@@ -103,15 +99,15 @@ void ica_hub_read_environment(struct ica_hub *hub)
     char user_cache[PATH_MAX];
     char home[PATH_MAX];
     *hub = (struct ica_hub){
-        .is_offline = is_true(get_env("HF_HUB_OFFLINE", "TRANSFORMERS_OFFLINE")),
+        .is_offline = is_true(get_env("HF_HUB_OFFLINE")),
     };
     if (!ica_user_folder_find(ICA_USER_CACHE, user_cache, sizeof user_cache)) {
         user_cache[0] = 0;
     }
-    choose_path(home, get_env("HF_HOME", NULL), user_cache, "huggingface");
-    choose_path(hub->cache, get_env("HF_HUB_CACHE", "HUGGINGFACE_HUB_CACHE"), home, "hub");
+    choose_path(home, get_env("HF_HOME"), user_cache, "huggingface");
+    choose_path(hub->cache, get_env("HF_HUB_CACHE"), home, "hub");
     read_endpoint(hub);
-    if (!is_true(get_env("HF_HUB_DISABLE_IMPLICIT_TOKEN", NULL))) {
+    if (!is_true(get_env("HF_HUB_DISABLE_IMPLICIT_TOKEN"))) {
         read_token(hub, home);
     }
 }

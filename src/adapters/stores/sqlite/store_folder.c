@@ -226,22 +226,12 @@ static bool try_lock(const struct ica_store_folder *folder, int kind)
     return flock(folder->fd, kind | LOCK_NB) == 0 || errno != EWOULDBLOCK;
 }
 
-/* Earlier versions do not lock the folder, but SQLite locks a database that is open. */
-static bool is_database_open(const struct ica_store_folder *folder)
-{
-    struct flock lock = {.l_type = F_WRLCK, .l_whence = SEEK_SET};
-    int fd = openat(folder->fd, ICA_STORE_DATABASE, O_RDONLY | O_CLOEXEC);
-    bool is_open = fd >= 0 && fcntl(fd, F_GETLK, &lock) == 0 && lock.l_type != F_UNLCK;
-    ica_file_release(fd);
-    return is_open;
-}
-
 static enum ica_status lock_and_recover(const struct ica_store_folder *folder, int kind,
                                         struct ica_error *err)
 {
     for (double end_s = ica_now_s() + WAIT_S; ica_now_s() < end_s; (void)sqlite3_sleep(RETRY_MS)) {
         bool is_exclusive = kind == LOCK_EX || needs_recovery(folder);
-        if (is_exclusive && (!try_lock(folder, LOCK_EX) || is_database_open(folder))) {
+        if (is_exclusive && !try_lock(folder, LOCK_EX)) {
             continue;
         }
         enum ica_status status = is_exclusive ? recover(folder, err) : ICA_OK;

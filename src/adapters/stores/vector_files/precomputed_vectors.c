@@ -96,8 +96,7 @@ static bool find_row(const struct table *table, const char *text, float *out)
     return row != NULL;
 }
 
-/* Returns whether the next file is worth reading. Number 0 is the one file of version 0.4.0, whose
- * name has no number. */
+/* Returns whether the next file is worth reading. */
 static bool search_file(struct files *files, int number, const struct ica_text_rows *request,
                         size_t *n_found)
 {
@@ -105,9 +104,8 @@ static bool search_file(struct files *files, int number, const struct ica_text_r
     struct ica_buffer content = {.max_bytes = MAX_FILE_BYTES};
     struct table table;
     bool lacks_texts = false;
-    /* "%.0d" prints nothing for 0. */
-    bool exists = snprintf(path, sizeof path, "%s/text-vectors-%.*s%.0d.i8", files->folder,
-                           KEY_DIGITS, request->weights_sha256, -number) < (int)sizeof path &&
+    bool exists = snprintf(path, sizeof path, "%s/text-vectors-%.*s-%d.i8", files->folder,
+                           KEY_DIGITS, request->weights_sha256, number) < (int)sizeof path &&
                   ica_file_read(path, &content, NULL) == ICA_OK;
     if (exists && parse(&content, request, number < files->n_checked, &table)) {
         if (number >= files->n_checked) {
@@ -135,9 +133,6 @@ static size_t find(struct ica_vector_cache *self, const struct ica_text_rows *re
     int number = 1;
     while (search_file(files, number, request, &n_found)) {
         number++;
-    }
-    if (n_found == 0) {
-        (void)search_file(files, 0, request, &n_found);
     }
     return n_found;
 }

@@ -255,26 +255,18 @@ static enum ica_status select_top(const struct ica_outlier ratings[],
     if (!answers) {
         return ica_error_nomem(err, "the outliers");
     }
-    for (int is_second = 0; is_second <= (query->threshold > 0) && *n < query->limit; is_second++) {
-        struct ica_top_k top = {out + *n, 0, query->limit - *n, sizeof *out,
-                                is_second ? compare_atypicality : compare};
-        for (size_t i = 0; i < snapshot->images->n; i++) {
-            const struct ica_collection_image *image = &snapshot->images->items[i];
-            bool is_junk = has_junk && ica_quality_is_junk(&image->quality);
-            bool is_grouped = snapshot->groups[query->grouping].groups[i] != ICA_NO_CLUSTER;
-            const struct ica_outlier rating =
-                is_junk ? (struct ica_outlier){i, 1, ratings[i].nearest, 1} : ratings[i];
-            bool is_open = query->images || !answers[i].is_confirmed;
-            bool is_doubted = rating.score >= query->threshold;
-            bool is_atypical =
-                rating.atypicality >= query->threshold && (query->images || is_grouped || is_junk);
-            if (ratings[i].score >= 0 && is_open && is_wanted(snapshot, query, i) &&
-                (is_second ? is_atypical && !is_doubted : is_doubted)) {
-                ica_top_k_offer(&top, &rating);
-            }
+    struct ica_top_k top = {out, 0, query->limit, sizeof *out, compare};
+    for (size_t i = 0; i < snapshot->images->n; i++) {
+        bool is_junk = has_junk && ica_quality_is_junk(&snapshot->images->items[i].quality);
+        const struct ica_outlier rating =
+            is_junk ? (struct ica_outlier){i, 1, ratings[i].nearest, 1} : ratings[i];
+        bool is_open = query->images || !answers[i].is_confirmed;
+        bool is_doubted = ratings[i].score >= 0 && rating.score >= query->threshold;
+        if (is_doubted && is_open && is_wanted(snapshot, query, i)) {
+            ica_top_k_offer(&top, &rating);
         }
-        *n += top.n;
     }
+    *n = top.n;
     qsort(out, *n, sizeof *out, compare);
     free(answers);
     return ICA_OK;

@@ -17,17 +17,16 @@ struct ica_outlier {
 /* Selects the worst-fitting images, or specific ones. */
 struct ica_outlier_query {
     size_t grouping;       /* index in the snapshot */
-    double threshold;      /* minimum of either score; 0: none */
+    double threshold;      /* minimum score */
     const int64_t *images; /* numbers; NULL: all but the hidden, set aside and answered ones */
     size_t n_images;
     size_t limit;
     const struct ica_monitor *monitor; /* may be NULL */
 };
 
-/* Put up to `limit` images into `out`, highest score first, ties by number. With a threshold,
- * places that are left go to grouped images that reach it by their atypicality: version 0.5.0
- * listed those. Images without an embedding are left out. Scores are stored until images or groups
- * change. Fails with ICA_ECANCELLED, ICA_ENOMEM, or an error of the store. */
+/* Put up to `limit` images into `out`, highest score first, ties by number. Images without an
+ * embedding are left out. Scores are stored until images or groups change. Fails with
+ * ICA_ECANCELLED, ICA_ENOMEM, or an error of the store. */
 enum ica_status ica_outliers_find(struct ica_collections *collections,
                                   const struct ica_snapshot *snapshot,
                                   const struct ica_outlier_query *query, struct ica_outlier out[],

@@ -52,9 +52,6 @@ export const VIEWS = {
   compare: () => import("../insight/comparison-view.js"),
 };
 
-/** Former addresses. @type {Record<string, string>} */
-const RENAMED = { duplicates: "clean-up", outliers: "review", labels: "review" };
-
 /** The tab of each view that has one. @type {Record<string, import("./library-bar.js").Tab>} */
 const TABS = { timeline: "photos", "": "groups", people: "groups", map: "groups", albums: "albums", review: "review", "clean-up": "review" };
 
@@ -229,7 +226,7 @@ export class CollectionPage extends HTMLElement {
   async #showView(name) {
     const collection = this.#collection;
     const module = name.replace(/\/.*/, "/");
-    const view = module in VIEWS ? name : RENAMED[name] ?? "";
+    const view = module in VIEWS ? name : "";
     if (!collection) {
       return;
     }

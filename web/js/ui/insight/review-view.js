@@ -101,9 +101,7 @@ class ReviewView extends CollectionView {
     review.addEventListener("change", () => this.#drawState(), { signal: this.life });
     [this.#review, this.#panel] = [review, null];
     this.#tab = review.learns ? this.#tab : TABS[0]; // Only groups that learn have the others.
-    if (keptPlace()?.view === "labels" && !whole.mine && !whole.isReadOnly && (await whole.folderLabels()).labels > 1) {
-      askMyGroups(groupingsOf(whole).starts, { from: "folders" }); // That former view checked the folders.
-    } else if (review.doubts.length === 0 && !review.learns) {
+    if (review.doubts.length === 0 && !review.learns) {
       await counted;
       this.life.throwIfAborted();
       this.#queues.next && location.replace(this.#queues.addressOf(this.#queues.next));
