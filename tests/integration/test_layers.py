@@ -13,7 +13,7 @@ import unittest
 BUILD = pathlib.Path(os.environ["ICA_TEST_PROGRAM"]).parent.parent
 SOURCES = pathlib.Path(__file__).resolve().parents[2] / "src"
 ALLOWED = re.compile(
-    r"^(malloc|calloc|realloc|free|bcmp|mem(cpy|set|cmp|r?chr|mem|move)|str[a-z]+|v?snprintf|asprintf|qsort|bsearch|t(search|find|destroy)|"
+    r"^(malloc|calloc|realloc|free|bcmp|mem(cpy|set|cmp|r?chr|mem|move)|str[a-z]+|v?snprintf|asprintf|qsort(_r)?|bsearch|t(search|find|destroy)|"
     r"sqrtf?|fmaxf?|fminf?|expf?|exp2|logf?|log1p|pow|hypot|cbrtf?|asin|atan2|sincos|sin|cos|log2|ceil|floorf?|lrintf?|nearbyint|nextafterf|round|"
     r"utf8proc_(iterate|category|decompose_char|encode_char|map)|"  # look-ups in Unicode's tables: no locale
     r"timegm|gmtime_r|"  # calendar arithmetic in UTC: no clock, no time zone
