@@ -3,61 +3,36 @@
 #include "domain/events/calendar.h"
 
 #include <assert.h>
-#include <stdbool.h>
+#include <time.h>
 
-#define EPOCH_YEAR        1970
-#define EPOCH_WEEKDAY     3 /* a Thursday */
-#define DAYS_IN_400_YEARS 146097
+#define TM_FIRST_YEAR 1900
+#define EPOCH_WEEKDAY 3 /* a Thursday */
 
-static int64_t floor_divide(int64_t a, int64_t b)
+int64_t ica_day_number(struct ica_date date)
 {
-    return a / b - (a % b < 0);
+    struct tm parts = {
+        .tm_year = date.year - TM_FIRST_YEAR, .tm_mon = date.month - 1, .tm_mday = date.day};
+    return ica_day_of_time(timegm(&parts));
 }
 
-static int64_t leap_years_before(int64_t year)
+/* At noon, because a system that counts leap seconds has its midnight later. */
+struct ica_date ica_date_of_day(int64_t day)
 {
-    return floor_divide(year - 1, 4) - floor_divide(year - 1, 100) + floor_divide(year - 1, 400);
-}
-
-static int64_t first_day_of_year(int64_t year)
-{
-    return (year - EPOCH_YEAR) * 365 + leap_years_before(year) - leap_years_before(EPOCH_YEAR);
+    struct tm parts = {0};
+    (void)gmtime_r(&(time_t){day * ICA_DAY_S + ICA_DAY_S / 2}, &parts);
+    return (struct ica_date){parts.tm_year + TM_FIRST_YEAR, parts.tm_mon + 1, parts.tm_mday};
 }
 
 int ica_days_in_month(int year, int month)
 {
-    static const int days[] = {31, 28, 31, 30, 31, 30, 31, 31, 30, 31, 30, 31};
-    assert(month >= 1 && month <= 12);
-    bool is_leap = year % 4 == 0 && (year % 100 != 0 || year % 400 == 0);
-    return days[month - 1] + (month == 2 && is_leap);
-}
-
-int64_t ica_day_number(struct ica_date date)
-{
-    int64_t day = first_day_of_year(date.year) + date.day - 1;
-    for (int month = 1; month < date.month; month++) {
-        day += ica_days_in_month(date.year, month);
-    }
-    return day;
-}
-
-struct ica_date ica_date_of_day(int64_t day)
-{
-    /* The estimate by the mean length of a year is off by one at most. */
-    int64_t year = EPOCH_YEAR + floor_divide(day * 400, DAYS_IN_400_YEARS) + 1;
-    while (first_day_of_year(year) > day) {
-        year--;
-    }
-    struct ica_date date = {(int)year, 1, (int)(day - first_day_of_year(year)) + 1};
-    while (date.day > ica_days_in_month(date.year, date.month)) {
-        date.day -= ica_days_in_month(date.year, date.month++);
-    }
-    return date;
+    struct tm last = {.tm_year = year - TM_FIRST_YEAR, .tm_mon = month}; /* day 0 of the next */
+    (void)timegm(&last);
+    return last.tm_mday;
 }
 
 int64_t ica_day_of_time(int64_t time_s)
 {
-    return floor_divide(time_s, ICA_DAY_S);
+    return time_s / ICA_DAY_S - (time_s % ICA_DAY_S < 0);
 }
 
 int ica_weekday(int64_t day)

@@ -22,41 +22,25 @@
 #define ZONE_STEP_S 900
 #define MAX_LAG_S   10 /* between taking a photo and naming its file */
 
-static int digits_at(const char *text, size_t from, size_t n)
-{
-    int value = 0;
-    for (size_t i = from; i < from + n; i++) {
-        value = value * 10 + (text[i] - '0');
-    }
-    return value;
-}
-
 bool ica_photo_clock_s(const struct ica_image_info *info, int64_t *out)
 {
     char text[ICA_TAKEN_AT_SIZE];
+    struct tm parts = {0};
     ica_image_date(info, text);
-    if (strlen(text) != ICA_TAKEN_AT_SIZE - 1) {
+    if (!strptime(text, "%Y-%m-%dT%H:%M:%S", &parts)) {
         return false;
     }
-    struct tm parts = {
-        .tm_year = digits_at(text, 0, 4) - 1900,
-        .tm_mon = digits_at(text, 5, 2) - 1,
-        .tm_mday = digits_at(text, 8, 2),
-        .tm_hour = digits_at(text, 11, 2),
-        .tm_min = digits_at(text, 14, 2),
-        .tm_sec = digits_at(text, 17, 2),
-    };
     *out = timegm(&parts);
     return true;
 }
 
 bool ica_photo_offset_s(const struct ica_image_info *info, int32_t *out)
 {
-    const char *offset = info->facts.utc_offset;
-    if (strlen(offset) != ICA_UTC_OFFSET_SIZE - 1) {
+    struct tm zone = {0};
+    if (!strptime(info->facts.utc_offset, "%z", &zone)) {
         return false;
     }
-    *out = (digits_at(offset, 1, 2) * 60 + digits_at(offset, 4, 2)) * (*offset == '-' ? -60 : 60);
+    *out = (int32_t)zone.tm_gmtoff;
     return true;
 }
 

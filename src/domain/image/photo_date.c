@@ -3,153 +3,129 @@
 #include "domain/image/photo_date.h"
 
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
+#include <time.h>
 
+#include "base/memory.h"
 #include "domain/events/calendar.h"
 
 /* Four digits outside this range are unlikely to be the year of a photo. */
 #define FIRST_YEAR 1800
 #define LAST_YEAR  2199
 
-/* The unparsed rest of a string. */
-struct cursor {
-    const char *at;
-    const char *end;
-};
+#define TM_FIRST_YEAR  1900
+#define MAX_ZONE_HOURS 14
+#define MAX_TEXT       64 /* bytes read of a date */
 
-/* The fields of a date, in order. */
-enum part { YEAR, MONTH, DAY, HOUR, MINUTE, SECOND, N_PARTS };
-
-static bool skip(struct cursor *cursor, const char *any_of)
+/* Copy a date, with the separators of EXIF. */
+static void standardise(const char *date, size_t size, char text[MAX_TEXT])
 {
-    bool fits = cursor->at < cursor->end && *cursor->at && strchr(any_of, *cursor->at);
-    cursor->at += fits;
-    return fits;
-}
-
-/* A number of that many digits. Old cameras write " 5" for "05". */
-static bool parse_number(struct cursor *cursor, int digits, unsigned *out)
-{
-    unsigned value = 0;
-    if (cursor->end - cursor->at < digits) {
-        return false;
-    }
-    for (int i = 0; i < digits; i++) {
-        char c = cursor->at[i] == ' ' && i < digits - 1 ? '0' : cursor->at[i];
-        if (c < '0' || c > '9') {
-            return false;
+    memset(text, 0, MAX_TEXT);
+    memcpy(text, date, strnlen(date, ica_size_min(size, MAX_TEXT - 1)));
+    for (size_t at = strlen("1979"); at <= strlen("1979:06"); at += strlen(":06")) {
+        if (text[at] && strchr("-/.", text[at])) {
+            text[at] = ':';
         }
-        value = value * 10 + (unsigned)(c - '0');
     }
-    cursor->at += digits;
-    *out = value;
-    return true;
+    char *time = text + strlen("1979:06:01");
+    if (*time == 'T') {
+        *time = ' ';
+    }
+    if (strncmp(time, " 24:", 4) == 0) { /* how some phones write midnight */
+        time[1] = time[2] = '0';
+    }
 }
 
-static bool is_valid_date(const unsigned parts[N_PARTS])
+/* Whether the first `length` bytes have this format. strptime() alone would read a second of "75"
+ * as 7. An absent month becomes -1, and an absent day 0. */
+static bool has_form(const char *text, const char *format, size_t length, struct tm *parts)
 {
-    return parts[YEAR] > 0 && parts[MONTH] >= 1 && parts[MONTH] <= 12 && parts[DAY] >= 1 &&
-           (int)parts[DAY] <= ica_days_in_month((int)parts[YEAR], (int)parts[MONTH]) &&
-           parts[HOUR] < 24 && parts[MINUTE] < 60 && parts[SECOND] < 60;
+    *parts = (struct tm){.tm_mon = -1};
+    return strptime(text, format, parts) == text + length;
+}
+
+/* XMP omits the unknown parts of a date, and EXIF has zeros or blanks in their place. */
+static bool is_unknown(const char *rest)
+{
+    return !*rest || (*rest == ':' && strlen(rest) >= 3 && !rest[strspn(rest, "0 :-T")]);
+}
+
+/* What follows the time; NULL if there is no date. */
+static const char *parse_date(const char *text, struct tm *parts)
+{
+    if (has_form(text, "%Y:%m:%d %H:%M:%S", 19, parts)) {
+        return text + 19;
+    }
+    if (has_form(text, "%Y:%m:%d %H:%M", 16, parts)) {
+        return text[16] == ':' ? NULL : text + 16;
+    }
+    bool is_date = (has_form(text, "%Y:%m:%d", 10, parts) && !text[10 + strspn(text + 10, " :")]) ||
+                   (has_form(text, "%Y:%m", 7, parts) && is_unknown(text + 7)) ||
+                   (has_form(text, "%Y", 4, parts) && is_unknown(text + 4));
+    return is_date ? "" : NULL;
+}
+
+static bool is_valid(const struct tm *parts)
+{
+    int year = parts->tm_year + TM_FIRST_YEAR;
+    if (parts->tm_mday == 0) {
+        return year >= FIRST_YEAR && year <= LAST_YEAR;
+    }
+    return year > 0 && parts->tm_sec < 60 &&
+           (parts->tm_mday <= 28 || parts->tm_mday <= ica_days_in_month(year, parts->tm_mon + 1));
 }
 
 /* Zero seconds since the epoch stand for no date. LibRaw writes them in the local time zone, as the
  * date of the last change. */
-static bool is_epoch(const unsigned parts[N_PARTS], enum ica_date_kind kind)
+static bool is_epoch(const char *date, enum ica_date_kind kind)
 {
-    bool is_day = parts[YEAR] == 1970 && parts[MONTH] == 1 && parts[DAY] == 1;
-    bool is_eve = parts[YEAR] == 1969 && parts[MONTH] == 12 && parts[DAY] == 31;
-    return kind == ICA_DATE_CHANGED ? is_day || is_eve
-                                    : is_day && parts[HOUR] + parts[MINUTE] + parts[SECOND] == 0;
-}
-
-/* Parse the time after a date; false if it is malformed. Blanks mean an unknown time. */
-static bool parse_time(struct cursor *cursor, unsigned parts[N_PARTS])
-{
-    struct cursor rest = *cursor;
-    while (skip(&rest, " :")) {
-    }
-    if (rest.at == rest.end || !*rest.at) {
-        return true;
-    }
-    if (!skip(cursor, "T ") || !parse_number(cursor, 2, &parts[HOUR]) || !skip(cursor, ":") ||
-        !parse_number(cursor, 2, &parts[MINUTE]) ||
-        (skip(cursor, ":") && !parse_number(cursor, 2, &parts[SECOND]))) {
-        return false;
-    }
-    if (skip(cursor, ".")) {
-        while (skip(cursor, "0123456789")) {
-        }
-    }
-    if (parts[HOUR] == 24) { /* how some phones write midnight */
-        parts[HOUR] = 0;
-    }
-    return true;
+    return kind == ICA_DATE_CHANGED
+               ? strncmp(date, "1970:01:01", 10) == 0 || strncmp(date, "1969:12:31", 10) == 0
+               : strcmp(date, "1970:01:01 00:00:00") == 0;
 }
 
 /* "+02:00", "-0330" or "Z"; "" for anything else. */
-static void parse_offset(struct cursor *cursor, char out[ICA_UTC_OFFSET_SIZE])
+static void parse_offset(const char *text, char out[ICA_UTC_OFFSET_SIZE])
 {
-    unsigned hours = 0;
-    unsigned minutes = 0;
-    char sign = cursor->at < cursor->end ? *cursor->at : 0;
+    struct tm zone = {0};
+    bool is_offset = *text != ' ' && strptime(text, "%z", &zone);
+    unsigned minutes = (unsigned)(labs(zone.tm_gmtoff) / 60);
     *out = '\0';
-    if (skip(cursor, "Z")) {
-        sign = '+';
-    } else if (!skip(cursor, "+-") || !parse_number(cursor, 2, &hours) ||
-               (skip(cursor, ":"), !parse_number(cursor, 2, &minutes))) {
-        return;
+    if (is_offset && minutes / 60 <= MAX_ZONE_HOURS) {
+        (void)snprintf(out, ICA_UTC_OFFSET_SIZE, "%c%02u:%02u", *text == '-' ? '-' : '+',
+                       minutes / 60, minutes % 60);
     }
-    if (hours <= 14 && minutes < 60) {
-        (void)snprintf(out, ICA_UTC_OFFSET_SIZE, "%c%02u:%02u", sign, hours % 100, minutes % 100);
-    }
-}
-
-/* XMP omits the unknown parts of a date, and EXIF has zeros or blanks in their place. */
-static bool is_rest_unknown(struct cursor rest)
-{
-    while (skip(&rest, "0 :-T")) {
-    }
-    return rest.at == rest.end || !*rest.at;
-}
-
-static bool parse_parts(struct cursor *cursor, unsigned parts[N_PARTS])
-{
-    if (!parse_number(cursor, 4, &parts[YEAR])) {
-        return false;
-    }
-    for (int part = MONTH; part <= DAY; part++) {
-        bool has_more = skip(cursor, ":-/.");
-        if (has_more ? cursor->end - cursor->at >= 2 && is_rest_unknown(*cursor)
-                     : cursor->at == cursor->end || !*cursor->at) {
-            return parts[YEAR] >= FIRST_YEAR && parts[YEAR] <= LAST_YEAR && parts[MONTH] <= 12;
-        }
-        if (!has_more || !parse_number(cursor, 2, &parts[part])) {
-            return false;
-        }
-    }
-    return parse_time(cursor, parts) && is_valid_date(parts);
 }
 
 void ica_photo_take_date(struct ica_image_info *info, enum ica_date_kind kind, const char *date,
                          size_t date_bytes, const char *offset, size_t offset_bytes)
 {
-    unsigned parts[N_PARTS] = {0};
     if (!date || kind <= info->facts.date_kind) {
         return;
     }
-    struct cursor cursor = {date, date + date_bytes};
-    if (!parse_parts(&cursor, parts) || is_epoch(parts, kind)) {
+    char text[MAX_TEXT];
+    struct tm parts;
+    standardise(date, date_bytes, text);
+    const char *rest = parse_date(text, &parts);
+    if (!rest || !is_valid(&parts)) {
+        return;
+    }
+    char taken_at[ICA_TAKEN_AT_SIZE];
+    (void)snprintf(taken_at, sizeof taken_at, "%04d",
+                   parts.tm_year + TM_FIRST_YEAR); /* %Y does not pad */
+    (void)strftime(taken_at + 4, sizeof taken_at - 4, ":%m:%d %H:%M:%S", &parts);
+    if (is_epoch(taken_at, kind)) {
         return;
     }
     info->facts.date_kind = kind;
-    (void)snprintf(info->taken_at, sizeof info->taken_at, "%04u:%02u:%02u %02u:%02u:%02u",
-                   parts[YEAR] % 10000, parts[MONTH] % 100, parts[DAY] % 100, parts[HOUR] % 100,
-                   parts[MINUTE] % 100, parts[SECOND] % 100);
-    parse_offset(&cursor, info->facts.utc_offset);
-    if (offset && parts[DAY] && !*info->facts.utc_offset) {
-        struct cursor elsewhere = {offset, offset + offset_bytes};
-        parse_offset(&elsewhere, info->facts.utc_offset);
+    memcpy(info->taken_at, taken_at, sizeof taken_at);
+    parse_offset(rest + (*rest == '.' ? 1 + strspn(rest + 1, "0123456789") : 0),
+                 info->facts.utc_offset);
+    if (offset && parts.tm_mday && !*info->facts.utc_offset) {
+        (void)snprintf(text, sizeof text, "%.*s", (int)ica_size_min(offset_bytes, MAX_TEXT),
+                       offset);
+        parse_offset(text, info->facts.utc_offset);
     }
 }
 
