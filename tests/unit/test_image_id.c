@@ -62,7 +62,7 @@ static void test_many_ids_stay_unique(void **state)
         (void)snprintf(name, sizeof name, "7 (%d).jpg", i);
         assert_id(&ids, "7.jpg", name);
     }
-    assert_int_equal(ids.count, 9998);
+    assert_id(&ids, "7 (4999).jpg", "7 (4999) (2).jpg");
     ica_image_ids_clear(&ids);
 }
 

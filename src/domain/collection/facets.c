@@ -3,65 +3,56 @@
 #include "domain/collection/facets.h"
 
 #include <math.h>
+#include <search.h>
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/fnv.h"
+#include "base/memory.h"
+#include "base/order.h"
 #include "domain/description/colours/colour_shares.h"
 #include "domain/places/photo_place.h"
 
-#define NEAR_DEGREES   (ICA_NEAR_KM / 111.0) /* in latitude; rules out most places cheaply */
-#define FIRST_CAPACITY 64                    /* a power of two */
+#define NEAR_DEGREES (ICA_NEAR_KM / 111.0) /* in latitude; rules out most places cheaply */
 
-/* The slot that has the text, or the free one where it belongs. */
-static struct ica_facet_value *find_slot(const struct ica_facet *facet, const char *text,
-                                         size_t length, uint32_t place)
+static int compare_keys(const void *a, const void *b)
 {
-    for (size_t at = (size_t)ica_fnv(text, length);; at++) {
-        struct ica_facet_value *slot = &facet->values[at & (facet->capacity - 1)];
-        if (!slot->text || (slot->place == place && strncmp(slot->text, text, length) == 0 &&
-                            !slot->text[length])) {
-            return slot;
-        }
+    const struct ica_facet_value *x = a;
+    const struct ica_facet_value *y = b;
+    if (x->place != y->place) {
+        return ICA_ORDER(x->place, y->place);
     }
+    return x->length != y->length ? ICA_ORDER(x->length, y->length)
+                                  : memcmp(x->text, y->text, x->length);
 }
 
-static bool grow(struct ica_facet *facet)
+/* The text is kept behind the value. False if out of memory. */
+static bool add_value(struct ica_facet *facet, const struct ica_facet_value *first)
 {
-    struct ica_facet larger = {.n = facet->n,
-                               .capacity = facet->capacity ? 2 * facet->capacity : FIRST_CAPACITY};
-    larger.values = calloc(larger.capacity, sizeof *larger.values);
-    if (!larger.values) {
+    struct ica_facet_value *value = calloc(1, sizeof *value + first->length + 1);
+    if (!value || !ICA_RESERVE(facet->values, facet->capacity, facet->n + 1)) {
+        free(value);
         return false;
     }
-    for (size_t i = 0; i < facet->capacity; i++) {
-        const char *text = facet->values[i].text;
-        if (text) {
-            *find_slot(&larger, text, strlen(text), facet->values[i].place) = facet->values[i];
-        }
+    *value = *first;
+    value->text = memcpy(value + 1, first->text, first->length);
+    if (!tsearch(value, &facet->tree, compare_keys)) {
+        free(value);
+        return false;
     }
-    free(facet->values);
-    *facet = larger;
+    facet->values[facet->n++] = value;
     return true;
 }
 
 static bool count(struct ica_facet *facet, const char *text, size_t length, uint32_t place,
                   int64_t image)
 {
-    if (length == 0) {
-        return true;
+    const struct ica_facet_value one = {
+        .text = text, .length = length, .n_images = 1, .place = place, .image = image};
+    struct ica_facet_value **known = tfind(&one, &facet->tree, compare_keys);
+    if (known) {
+        (*known)->n_images++;
     }
-    if (2 * facet->n >= facet->capacity && !grow(facet)) {
-        return false;
-    }
-    struct ica_facet_value *slot = find_slot(facet, text, length, place);
-    if (!slot->text) {
-        *slot =
-            (struct ica_facet_value){.text = strndup(text, length), .place = place, .image = image};
-        facet->n += slot->text != NULL;
-    }
-    slot->n_images++;
-    return slot->text != NULL;
+    return known || length == 0 || add_value(facet, &one);
 }
 
 static void count_place(struct ica_facets *facets, int64_t image,
@@ -113,14 +104,10 @@ bool ica_facets_add(struct ica_facets *facets, int64_t image, const char *tags, 
     return added;
 }
 
-/* Free slots come last. */
 static int compare_values(const void *a, const void *b)
 {
-    const struct ica_facet_value *x = a;
-    const struct ica_facet_value *y = b;
-    if (!x->text || !y->text) {
-        return !x->text - !y->text;
-    }
+    const struct ica_facet_value *x = *(struct ica_facet_value *const *)a;
+    const struct ica_facet_value *y = *(struct ica_facet_value *const *)b;
     if (x->n_images != y->n_images) {
         return x->n_images < y->n_images ? 1 : -1;
     }
@@ -141,7 +128,7 @@ static int compare_places(const void *a, const void *b)
 static void sort_facet(struct ica_facet *facet)
 {
     if (facet->values) {
-        qsort(facet->values, facet->capacity, sizeof *facet->values, compare_values);
+        qsort((void *)facet->values, facet->n, sizeof(struct ica_facet_value *), compare_values);
     }
 }
 
@@ -158,10 +145,8 @@ void ica_facets_sort(struct ica_facets *facets)
 
 static void clear_facet(struct ica_facet *facet)
 {
-    for (size_t i = 0; i < facet->capacity; i++) {
-        free(facet->values[i].text);
-    }
-    free(facet->values);
+    tdestroy(facet->tree, free);
+    free((void *)facet->values);
 }
 
 void ica_facets_clear(struct ica_facets *facets)

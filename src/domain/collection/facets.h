@@ -14,15 +14,16 @@
 #define ICA_MAX_PLACES 200
 
 struct ica_facet_value {
-    char *text; /* owned */
+    const char *text;
+    size_t length;
     size_t n_images;
     uint32_t place; /* id of a town, region or country, as names are not unique */
     int64_t image;  /* number of the first image with this value */
 };
 
-/* A hash table until ica_facets_sort(), then a list of `n` values. */
 struct ica_facet {
-    struct ica_facet_value *values;
+    void *tree; /* owns the values; see tsearch(3) */
+    struct ica_facet_value **values;
     size_t n;
     size_t capacity;
 };
@@ -52,7 +53,7 @@ struct ica_facets {
 bool ica_facets_add(struct ica_facets *facets, int64_t image, const char *tags, uint32_t colours,
                     const struct ica_photo_facts *facts);
 
-/* Put the most frequent values first. Nothing can be added afterwards. */
+/* Put the most frequent values first. */
 void ica_facets_sort(struct ica_facets *facets);
 
 void ica_facets_clear(struct ica_facets *facets);

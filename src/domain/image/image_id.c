@@ -1,57 +1,51 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Ids of the images of one run: a set of texts with open addressing and linear probing. */
+/* Ids of the images of one run. */
 #include "domain/image/image_id.h"
 
-#include <stdbool.h>
+#include <search.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/fnv.h"
-#include "base/memory.h"
+#include "base/order.h"
 #include "base/text.h"
 
-#define FIRST_CAPACITY 64 /* a power of two */
+/* Compares like a text, because that is its first member. */
+struct given_id {
+    char *id;      /* owned */
+    size_t number; /* last number tried for another image of this name */
+};
 
-/* The slot that holds `text`, or the free one where it belongs. */
-static struct ica_image_id_slot *find_slot(struct ica_image_id_slot slots[], size_t capacity,
-                                           const char *text)
+static struct given_id *find(const struct ica_image_ids *ids, const char *id)
 {
-    size_t slot = (size_t)ica_fnv(text, strlen(text)) & (capacity - 1);
-    while (slots[slot].id && strcmp(slots[slot].id, text) != 0) {
-        slot = (slot + 1) & (capacity - 1);
-    }
-    return &slots[slot];
+    struct given_id **found = tfind((const void *)&id, &ids->tree, ica_compare_texts);
+    return found ? *found : NULL;
 }
 
-/* Keep the table at most half full. */
-static bool make_room(struct ica_image_ids *ids)
+static void free_entry(void *entry)
 {
-    if (ids->count + 1 <= ids->capacity / 2) {
-        return true;
-    }
-    size_t capacity = ids->capacity ? ids->capacity * 2 : FIRST_CAPACITY;
-    struct ica_image_id_slot *slots = ica_array_new(capacity, sizeof *slots);
-    if (!slots) {
+    free(((struct given_id *)entry)->id);
+    free(entry);
+}
+
+/* False if out of memory. */
+static bool remember(struct ica_image_ids *ids, const char *id)
+{
+    struct given_id *entry = calloc(1, sizeof *entry);
+    if (!entry) {
         return false;
     }
-    for (size_t i = 0; i < ids->capacity; i++) {
-        if (ids->slots[i].id) {
-            *find_slot(slots, capacity, ids->slots[i].id) = ids->slots[i];
-        }
+    entry->id = ica_text_copy(id);
+    if (!entry->id || !tsearch(entry, &ids->tree, ica_compare_texts)) {
+        free_entry(entry);
+        return false;
     }
-    free(ids->slots);
-    ids->slots = slots;
-    ids->capacity = capacity;
     return true;
 }
 
 void ica_image_ids_clear(struct ica_image_ids *ids)
 {
-    for (size_t i = 0; i < ids->capacity; i++) {
-        free(ids->slots[i].id);
-    }
-    free(ids->slots);
+    tdestroy(ids->tree, free_entry);
     *ids = (struct ica_image_ids){0};
 }
 
@@ -67,8 +61,8 @@ static char *numbered(const char *name, size_t number)
 /* A copy of `base`, or its first numbered form that is free. Owned; NULL when memory is short. */
 static char *free_id(struct ica_image_ids *ids, const char *base)
 {
-    struct ica_image_id_slot *same = find_slot(ids->slots, ids->capacity, base);
-    if (!same->id) {
+    struct given_id *same = find(ids, base);
+    if (!same) {
         return ica_text_copy(base);
     }
     /* Counting on from the last number keeps many images of one name cheap. */
@@ -77,27 +71,21 @@ static char *free_id(struct ica_image_ids *ids, const char *base)
     do {
         free(id);
         id = numbered(base, ++number);
-    } while (id && find_slot(ids->slots, ids->capacity, id)->id);
+    } while (id && find(ids, id));
     same->number = number;
     return id;
 }
 
 char *ica_image_ids_add(struct ica_image_ids *ids, const char *name, size_t size)
 {
-    if (!make_room(ids)) {
-        return NULL;
-    }
     char *base = !size            ? ica_text_copy("image")
                  : ids->are_lines ? ica_text_copy_utf8(name, size)
                                   : ica_text_copy_exact(name, size);
     char *id = base ? free_id(ids, base) : NULL;
     free(base);
-    char *kept = id ? ica_text_copy(id) : NULL;
-    if (!kept) {
+    if (id && !remember(ids, id)) {
         free(id);
         return NULL;
     }
-    find_slot(ids->slots, ids->capacity, kept)->id = kept;
-    ids->count++;
     return id;
 }

@@ -7,17 +7,10 @@
 #include <stddef.h>
 #include <stdint.h>
 
-/* A set of the ids given out so far (open addressing). Zero-initialised is empty. */
+/* A set of the ids given out so far. Zero-initialised is empty. */
 struct ica_image_ids {
-    struct ica_image_id_slot *slots; /* owned table */
-    size_t capacity;
-    size_t count;
+    void *tree;     /* see tsearch(3) */
     bool are_lines; /* control characters are not kept */
-};
-
-struct ica_image_id_slot {
-    char *id;      /* owned; NULL = free */
-    size_t number; /* last number tried for another image of this name */
 };
 
 /* Free the set; ids that were returned stay with their owners. */

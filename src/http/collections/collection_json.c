@@ -104,7 +104,7 @@ static json_t *facet_json(const struct ica_facet *facet)
 {
     json_t *list = json_array();
     for (size_t i = 0; i < facet->n && i < MAX_FACET_VALUES; i++) {
-        const struct ica_facet_value *value = &facet->values[i];
+        const struct ica_facet_value *value = facet->values[i];
         json_t *item = json_pack("{s:o, s:I}", "name", ica_json_text(value->text), "images",
                                  (json_int_t)value->n_images);
         if (value->place) {

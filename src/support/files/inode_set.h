@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* A hash set of files or folders, keyed by device and inode. */
+/* A set of files or folders, keyed by device and inode. */
 #ifndef ICA_SUPPORT_FILES_INODE_SET_H
 #define ICA_SUPPORT_FILES_INODE_SET_H
 
@@ -11,19 +11,18 @@ struct ica_inode {
     dev_t device;
     ino_t inode;
     size_t item; /* for the caller's use; initially 0 */
-    bool taken;
 };
 
-/* Open addressing, at most half full. Zero-initialised is empty; `slots` is to be freed. */
+/* Zero-initialised is empty. */
 struct ica_inode_set {
-    struct ica_inode *slots;
-    size_t capacity;
-    size_t count;
+    void *tree; /* see tsearch(3) */
 };
 
 /* Insert the file that `facts` describes; `*again` tells whether it was present. Returns its entry,
- * valid until the next insertion, or NULL if out of memory. */
+ * or NULL if out of memory. */
 struct ica_inode *ica_inode_set_put(struct ica_inode_set *set, const struct stat *facts,
                                     bool *again);
+
+void ica_inode_set_clear(struct ica_inode_set *set);
 
 #endif

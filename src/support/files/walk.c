@@ -415,8 +415,8 @@ enum ica_status ica_walk(const struct ica_walk_options *options, char *const pat
         status = walk_given(&walk, paths[i]);
     }
     close_gaps(list);
-    free(walk.files.slots);
-    free(walk.entered.slots);
+    ica_inode_set_clear(&walk.files);
+    ica_inode_set_clear(&walk.entered);
     return status ? status : mark_videos(list, options->monitor, err);
 }
 

@@ -14,7 +14,7 @@ static enum ica_status add(struct ica_added_tokens *added, const struct ica_json
                            const char *text, size_t size, struct ica_added_token token)
 {
     size_t n = added->table.n;
-    if (size == 0 || ica_token_table_find(&added->table, text, size)) {
+    if (size == 0) {
         return ica_member_wrong(reader, "added_tokens", "a list of unique tokens");
     }
     enum ica_status status =
@@ -92,8 +92,11 @@ enum ica_status ica_added_tokens_read(struct ica_added_tokens *plain,
     for (size_t i = 0; i < n && !status; i++) {
         status = read_token(plain, normalised, reader, json_array_get(node, i), normaliser, known);
     }
-    status = status ? status : ica_token_table_sort(&plain->table, reader->err);
-    return status ? status : ica_token_table_sort(&normalised->table, reader->err);
+    if (!status && (ica_token_table_sort(&plain->table, NULL) ||
+                    ica_token_table_sort(&normalised->table, NULL))) {
+        return ica_member_wrong(reader, "added_tokens", "a list of unique tokens");
+    }
+    return status;
 }
 
 void ica_added_tokens_clear(struct ica_added_tokens *added)

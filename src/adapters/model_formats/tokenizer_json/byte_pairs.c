@@ -6,13 +6,13 @@
 
 #include "adapters/model_formats/tokenizer_json/unicode.h"
 #include "base/memory.h"
+#include "base/order.h"
 
 #define NONE UINT32_MAX
 
-/* What a pair of tokens becomes; `left` is NONE in a free slot. */
-struct ica_merge_slot {
-    uint32_t left;
-    uint32_t right;
+/* What a pair of tokens becomes. */
+struct ica_merge {
+    uint64_t pair;
     uint32_t rank; /* in the order of learning */
     uint32_t joined;
 };
@@ -20,18 +20,17 @@ struct ica_merge_slot {
 /* ---- Merges -----------------------------------------------------------------------------------
  */
 
-static struct ica_merge_slot *slot_of(const struct ica_byte_pairs *model, uint32_t left,
-                                      uint32_t right)
+static uint64_t pair_of(uint32_t left, uint32_t right)
 {
-    uint64_t key = (uint64_t)left << 32 | right;
-    key = (key ^ key >> 31) * 0x9E3779B97F4A7C15U;
-    key = (key ^ key >> 29) * 0xBF58476D1CE4E5B9U;
-    for (size_t i = (size_t)(key >> 32);; i++) {
-        struct ica_merge_slot *slot = &model->slots[i & (model->n_slots - 1)];
-        if (slot->left == NONE || (slot->left == left && slot->right == right)) {
-            return slot;
-        }
-    }
+    return (uint64_t)left << 32 | right;
+}
+
+/* Of a pair that is listed twice, the later entry counts, so it comes first. */
+static int compare_merges(const void *a, const void *b)
+{
+    const struct ica_merge *x = a;
+    const struct ica_merge *y = b;
+    return x->pair != y->pair ? ICA_ORDER(x->pair, y->pair) : ICA_ORDER(y->rank, x->rank);
 }
 
 /* A merge is ["a", "b"], or "a b" in files of before 2024. */
@@ -57,7 +56,17 @@ static bool split_merge(const json_t *merge, const char *parts[2], size_t sizes[
     return true;
 }
 
-static bool add_merge(struct ica_byte_pairs *model, const json_t *merge, uint32_t rank)
+/* The JSON object "vocab" is a hash table, which is quicker than the sorted tokens. */
+static uint32_t id_in(const json_t *vocab, const char *text, size_t size)
+{
+    char key[ICA_MAX_TOKEN_SIZE + 1];
+    memcpy(key, text, size);
+    key[size] = 0;
+    const json_t *id = json_object_get(vocab, key);
+    return id ? (uint32_t)json_number_value(id) : NONE;
+}
+
+static bool add_merge(struct ica_byte_pairs *model, const json_t *vocab, const json_t *merge)
 {
     const char *parts[2];
     size_t sizes[2];
@@ -68,50 +77,41 @@ static bool add_merge(struct ica_byte_pairs *model, const json_t *merge, uint32_
     }
     memcpy(joined, parts[0], sizes[0]);
     memcpy(joined + sizes[0], parts[1], sizes[1]);
-    const struct ica_token_table *table = &model->vocabulary.table;
-    const struct ica_token_entry *left = ica_token_table_find(table, parts[0], sizes[0]);
-    const struct ica_token_entry *right = ica_token_table_find(table, parts[1], sizes[1]);
-    const struct ica_token_entry *both = ica_token_table_find(table, joined, sizes[0] + sizes[1]);
-    if (!left || !right || !both) {
-        return false;
-    }
-    *slot_of(model, left->id, right->id) =
-        (struct ica_merge_slot){left->id, right->id, rank, both->id};
-    return true;
+    uint32_t left = id_in(vocab, parts[0], sizes[0]);
+    uint32_t right = id_in(vocab, parts[1], sizes[1]);
+    uint32_t both = id_in(vocab, joined, sizes[0] + sizes[1]);
+    uint32_t rank = (uint32_t)model->n_merges++;
+    model->merges[rank] = (struct ica_merge){pair_of(left, right), rank, both};
+    return left != NONE && right != NONE && both != NONE;
 }
 
 static enum ica_status read_merges(struct ica_byte_pairs *model,
-                                   const struct ica_json_document *reader, const json_t *list)
+                                   const struct ica_json_document *reader, const json_t *node)
 {
+    const json_t *vocab = json_object_get(node, "vocab");
+    const json_t *list = json_object_get(node, "merges");
     size_t n = json_array_size(list);
     if (!json_is_array(list) || n > ICA_MAX_MERGES) {
         return ica_member_wrong(reader, "merges", "a list of at most 2000000 pairs");
     }
-    model->n_slots = 16;
-    while (model->n_slots < 2 * n) {
-        model->n_slots *= 2;
-    }
-    model->slots = ica_array_new(model->n_slots, sizeof *model->slots);
-    if (!model->slots) {
+    model->merges = ica_array_new(n, sizeof *model->merges);
+    if (!model->merges) {
         return ica_error_nomem(reader->err, "the tokenizer");
     }
-    for (size_t i = 0; i < model->n_slots; i++) {
-        model->slots[i].left = NONE;
-    }
-    uint32_t rank = 0;
     for (size_t i = 0; i < n; i++) {
         const json_t *merge = json_array_get(list, i);
         const char *text = json_string_value(merge);
         if (text && strncmp(text, "#version", 8) == 0) {
             continue;
         }
-        if (!add_merge(model, merge, rank++)) {
+        if (!add_merge(model, vocab, merge)) {
             return ica_error_set(
                 reader->err, ICA_EINVALID,
                 "%.200s: merge %zu must be two tokens whose concatenation is also a token.",
                 reader->path, i + 1);
         }
     }
+    qsort(model->merges, model->n_merges, sizeof *model->merges, compare_merges);
     return ICA_OK;
 }
 
@@ -150,7 +150,7 @@ static enum ica_status read_vocabulary(struct ica_byte_pairs *model,
         }
     }
     free(is_used);
-    return status;
+    return status ? status : ica_token_vocabulary_sort(&model->vocabulary, reader);
 }
 
 static enum ica_status read_unknown(struct ica_byte_pairs *model,
@@ -206,13 +206,13 @@ enum ica_status ica_byte_pairs_read(struct ica_byte_pairs *model,
     status = status ? status
                     : ica_token_flag(reader, node, "ignore_merges", false, &model->ignores_merges);
     status = status ? status : ica_token_vocabulary_read_bytes(&model->vocabulary, reader, node);
-    return status ? status : read_merges(model, reader, json_object_get(node, "merges"));
+    return status ? status : read_merges(model, reader, node);
 }
 
 void ica_byte_pairs_clear(struct ica_byte_pairs *model)
 {
     ica_token_table_clear(&model->vocabulary.table);
-    free(model->slots);
+    free(model->merges);
     *model = (struct ica_byte_pairs){0};
 }
 
@@ -343,22 +343,24 @@ static struct candidate pop(struct word *word)
 }
 
 /* What the symbol at `place` and the one after it become, or NULL. */
-static const struct ica_merge_slot *merge_at(const struct word *word, uint32_t place)
+static const struct ica_merge *merge_at(const struct word *word, uint32_t place)
 {
     const struct symbol *symbol = &word->symbols[place];
     if (symbol->after == NONE || symbol->after == place) {
         return NULL;
     }
-    const struct ica_merge_slot *slot =
-        slot_of(word->model, symbol->id, word->symbols[symbol->after].id);
-    return slot->left == NONE ? NULL : slot;
+    const struct ica_byte_pairs *model = word->model;
+    uint64_t pair = pair_of(symbol->id, word->symbols[symbol->after].id);
+    size_t at = 0;
+    ICA_LOWER_BOUND(at, model->n_merges, i, model->merges[i].pair < pair);
+    return at < model->n_merges && model->merges[at].pair == pair ? &model->merges[at] : NULL;
 }
 
 static void propose(struct word *word, uint32_t place)
 {
-    const struct ica_merge_slot *slot = place == NONE ? NULL : merge_at(word, place);
-    if (slot) {
-        push(word, (struct candidate){slot->rank, place, slot->joined});
+    const struct ica_merge *merge = place == NONE ? NULL : merge_at(word, place);
+    if (merge) {
+        push(word, (struct candidate){merge->rank, place, merge->joined});
     }
 }
 
@@ -369,8 +371,8 @@ static void merge_all(struct word *word)
     }
     while (word->n_heap > 0 && !word->is_short_of_memory) {
         struct candidate candidate = pop(word);
-        const struct ica_merge_slot *slot = merge_at(word, candidate.place);
-        if (!slot || slot->joined != candidate.joined) {
+        const struct ica_merge *merge = merge_at(word, candidate.place);
+        if (!merge || merge->joined != candidate.joined) {
             continue; /* one of the two was joined to another meanwhile */
         }
         struct symbol *symbol = &word->symbols[candidate.place];

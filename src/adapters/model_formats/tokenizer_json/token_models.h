@@ -54,6 +54,10 @@ enum ica_status ica_token_vocabulary_read_bytes(struct ica_token_vocabulary *voc
 bool ica_token_vocabulary_has_bytes(const struct ica_token_vocabulary *vocabulary, const char *text,
                                     size_t size);
 
+/* ica_token_table_sort(), with an error that names the file. */
+enum ica_status ica_token_vocabulary_sort(struct ica_token_vocabulary *vocabulary,
+                                          const struct ica_json_document *reader) ICA_MUST_CHECK;
+
 /* Turn a failure of ica_token_table_add() into an error that names the file. */
 enum ica_status ica_token_vocabulary_refuse(const struct ica_json_document *reader,
                                             enum ica_status status);
@@ -68,13 +72,13 @@ enum ica_status ica_token_vocabulary_refuse(const struct ica_json_document *read
 #define ICA_MAX_MERGES      2000000
 #define ICA_MAX_WORD_SUFFIX 32
 
-struct ica_merge_slot;
+struct ica_merge;
 
 /* Zero-initialise; ica_byte_pairs_clear releases it. */
 struct ica_byte_pairs {
     struct ica_token_vocabulary vocabulary;
-    struct ica_merge_slot *slots;         /* owned; hash table of pairs */
-    size_t n_slots;                       /* a power of two */
+    struct ica_merge *merges; /* owned; sorted by their pairs */
+    size_t n_merges;
     char suffix[ICA_MAX_WORD_SUFFIX + 1]; /* end-of-word suffix */
     bool ignores_merges;                  /* skip merging if the whole piece is in the vocabulary */
 };

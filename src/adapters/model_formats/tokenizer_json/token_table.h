@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* A hash table from token text to id, with an optional sorted index for finding all tokens that are
- * prefixes of a text. Constant and thread-safe once filled. */
+/* Tokens sorted by their text, for finding a token's id, and all tokens that are prefixes of a
+ * text. Constant and thread-safe once sorted. */
 #ifndef ICA_ADAPTERS_MODEL_FORMATS_TOKENIZER_JSON_TOKEN_TABLE_H
 #define ICA_ADAPTERS_MODEL_FORMATS_TOKENIZER_JSON_TOKEN_TABLE_H
 
@@ -20,18 +20,14 @@ struct ica_token_entry {
 /* Zero-initialise; ica_token_table_clear releases it. */
 struct ica_token_table {
     struct ica_buffer text;          /* all tokens one after the other */
-    struct ica_token_entry *entries; /* owned; in the order in which they were added */
+    struct ica_token_entry *entries; /* owned */
     size_t n;
     size_t capacity;
-    uint32_t *slots; /* owned; entry + 1, or 0 */
-    size_t n_slots;  /* a power of two */
-    uint32_t *order; /* owned; entries by their bytes; NULL before ica_token_table_sort */
 };
 
 void ica_token_table_clear(struct ica_token_table *table);
 
-/* Add a token. Fails with ICA_EINVALID (a duplicate), ICA_ETOOLARGE or ICA_ENOMEM; messages name no
- * file. */
+/* Add a token. Fails with ICA_ETOOLARGE or ICA_ENOMEM; messages name no file. */
 enum ica_status ica_token_table_add(struct ica_token_table *table, const char *text, size_t size,
                                     uint32_t id, struct ica_error *err) ICA_MUST_CHECK;
 
@@ -39,7 +35,8 @@ enum ica_status ica_token_table_add(struct ica_token_table *table, const char *t
 const struct ica_token_entry *ica_token_table_find(const struct ica_token_table *table,
                                                    const char *text, size_t size);
 
-/* Build the index for prefix searches; nothing may be added afterwards. Fails with ICA_ENOMEM. */
+/* Call this after the last token is added, and before any is looked for. Fails with ICA_EINVALID if
+ * one is there twice. */
 enum ica_status ica_token_table_sort(struct ica_token_table *table,
                                      struct ica_error *err) ICA_MUST_CHECK;
 
@@ -49,7 +46,7 @@ struct ica_token_walk {
     const char *text;
     size_t size;
     size_t depth;
-    size_t low; /* the tokens in order[low, high) match the first `depth` bytes of the text */
+    size_t low; /* entries[low, high) match the first `depth` bytes of the text */
     size_t high;
 };
 

@@ -39,7 +39,7 @@ static enum ica_status read_vocabulary(struct ica_unigram *model,
             reader, ica_token_table_add(&model->vocabulary.table, json_string_value(token),
                                         json_string_length(token), (uint32_t)i, reader->err));
     }
-    return status ? status : ica_token_table_sort(&model->vocabulary.table, reader->err);
+    return status ? status : ica_token_vocabulary_sort(&model->vocabulary, reader);
 }
 
 enum ica_status ica_unigram_read(struct ica_unigram *model, const struct ica_json_document *reader,

@@ -28,6 +28,13 @@ bool ica_token_vocabulary_has_bytes(const struct ica_token_vocabulary *vocabular
     return i == size;
 }
 
+enum ica_status ica_token_vocabulary_sort(struct ica_token_vocabulary *vocabulary,
+                                          const struct ica_json_document *reader)
+{
+    return ica_token_vocabulary_refuse(reader,
+                                       ica_token_table_sort(&vocabulary->table, reader->err));
+}
+
 enum ica_status ica_token_vocabulary_refuse(const struct ica_json_document *reader,
                                             enum ica_status status)
 {
