@@ -18,6 +18,7 @@
 #include "base/buffer.h"
 #include "base/log.h"
 #include "base/memory.h"
+#include "base/percent_encoding.h"
 
 #define MAX_NAME_BYTES  ((size_t)16 << 10)
 #define WAL_INDEX_BYTES ((size_t)64 << 10) /* the first block of the WAL index, plus a margin */
@@ -43,10 +44,8 @@ static enum ica_status open_immutable(struct ica_database *database, schema_step
 {
     struct ica_buffer name = {.max_bytes = MAX_NAME_BYTES};
     enum ica_status status = ica_buffer_append_text(&name, "file:", err);
-    for (const char *c = database->path; *c && !status; c++) {
-        bool is_plain = (unsigned char)*c < 0x80 && !strchr("%?# ", *c);
-        status = is_plain ? ica_buffer_append(&name, c, 1, err)
-                          : ica_buffer_printf(&name, err, "%%%02X", (unsigned)(unsigned char)*c);
+    if (!status) {
+        status = ica_percent_encode(&name, database->path, true, err);
     }
     if (!status) {
         status = ica_buffer_append_text(&name, "?immutable=1", err);
