@@ -1,5 +1,5 @@
 # One library per layer; the lists say who may see whom.
-ica_layer(base        base        m ${CMAKE_DL_LIBS} ica_pkg_nettle)
+ica_layer(base        base        m ${CMAKE_DL_LIBS} ica_pkg_nettle ica_pkg_utf8proc)
 ica_layer(domain      domain      ica_base ica_pkg_utf8proc)
 include(domain/vectors/Kernels.cmake)
 include(domain/places/Tables.cmake)

@@ -6,6 +6,7 @@
 #include <math.h>
 #include <stdlib.h>
 #include <string.h>
+#include <utf8proc.h>
 
 #define REPLACEMENT       "\xEF\xBF\xBD" /* U+FFFD */
 #define REPLACEMENT_BYTES 3
@@ -15,29 +16,11 @@ char *ica_text_copy(const char *text)
     return strdup(text);
 }
 
-/* By the table in section 4 of RFC 3629. */
-size_t ica_text_utf8_length(const char *text, size_t size)
+size_t ica_text_utf8_length(const char *bytes, size_t size)
 {
-    const unsigned char *bytes = (const unsigned char *)text;
-    unsigned char lead = bytes[0];
-    if (lead < 0x80) {
-        return 1;
-    }
-    size_t length = lead >= 0xC2 && lead <= 0xDF ? 2 : (lead & 0xF0) == 0xE0 ? 3 : 4;
-    if (lead < 0xC2 || lead > 0xF4 || length > size) {
-        return 0;
-    }
-    unsigned char low = lead == 0xE0 ? 0xA0 : lead == 0xF0 ? 0x90 : 0x80;
-    unsigned char high = lead == 0xED ? 0x9F : lead == 0xF4 ? 0x8F : 0xBF;
-    if (bytes[1] < low || bytes[1] > high) {
-        return 0;
-    }
-    for (size_t i = 2; i < length; i++) {
-        if ((bytes[i] & 0xC0) != 0x80) {
-            return 0;
-        }
-    }
-    return length;
+    int32_t code;
+    ptrdiff_t length = utf8proc_iterate((const uint8_t *)bytes, (ptrdiff_t)size, &code);
+    return length > 0 ? (size_t)length : 0;
 }
 
 size_t ica_text_cut(const char *text, size_t max)
@@ -60,18 +43,20 @@ static bool are_eight_ascii(const char *bytes)
     return (word & UINT64_C(0x8080808080808080)) == 0;
 }
 
+size_t ica_text_utf8_prefix(const char *bytes, size_t size)
+{
+    size_t i = 0;
+    for (size_t length = 1; i < size && length > 0; i += length) {
+        length = size - i >= 8 && are_eight_ascii(bytes + i)
+                     ? 8
+                     : ica_text_utf8_length(bytes + i, size - i);
+    }
+    return i;
+}
+
 bool ica_text_is_utf8(const char *bytes, size_t size)
 {
-    for (size_t i = 0; i < size;) {
-        size_t length = size - i >= 8 && are_eight_ascii(bytes + i)
-                            ? 8
-                            : ica_text_utf8_length(bytes + i, size - i);
-        if (length == 0) {
-            return false;
-        }
-        i += length;
-    }
-    return true;
+    return ica_text_utf8_prefix(bytes, size) == size;
 }
 
 static char *copy_utf8(const char *bytes, size_t size, bool keeps_controls)
@@ -199,42 +184,13 @@ bool ica_text_parse_size(const char *text, uint64_t max, uint64_t *out)
     return true;
 }
 
-static unsigned from_windows_1252(unsigned char byte)
-{
-    static const uint16_t high[32] = {
-        0x20AC, 0x81,   0x201A, 0x0192, 0x201E, 0x2026, 0x2020, 0x2021, 0x02C6, 0x2030, 0x0160,
-        0x2039, 0x0152, 0x8D,   0x017D, 0x8F,   0x90,   0x2018, 0x2019, 0x201C, 0x201D, 0x2022,
-        0x2013, 0x2014, 0x02DC, 0x2122, 0x0161, 0x203A, 0x0153, 0x9D,   0x017E, 0x0178};
-    return byte >= 0x80 && byte < 0xA0 ? high[byte - 0x80] : byte;
-}
-
-char *ica_text_copy_legacy(const char *bytes, size_t size)
-{
-    bool is_utf8 = ica_text_is_utf8(bytes, size);
-    char *text = calloc(size + 1, is_utf8 ? 1 : 3);
-    char *to = text;
-    for (size_t i = 0; text && i < size; i++) {
-        unsigned code = from_windows_1252((unsigned char)bytes[i]);
-        if (is_utf8 || code < 0x80) {
-            *to++ = bytes[i];
-            continue;
-        }
-        if (code >= 0x800) {
-            *to++ = (char)(0xE0 | code >> 12);
-        }
-        *to++ = (char)(code >= 0x800 ? 0x80 | (code >> 6 & 0x3F) : 0xC0 | code >> 6);
-        *to++ = (char)(0x80 | (code & 0x3F));
-    }
-    return text;
-}
-
 void ica_text_capitalise(char *text)
 {
-    unsigned char *at = (unsigned char *)text;
-    if (at[0] >= 'a' && at[0] <= 'z') {
-        at[0] -= 0x20;
-    } else if (at[0] == 0xC3 && at[1] >= 0xA0 && at[1] <= 0xBE && at[1] != 0xB7) {
-        at[1] -= 0x20;
+    int32_t code;
+    uint8_t capital[4];
+    ptrdiff_t length = utf8proc_iterate((const uint8_t *)text, (ptrdiff_t)strnlen(text, 4), &code);
+    if (length > 0 && utf8proc_encode_char(utf8proc_totitle(code), capital) == length) {
+        memcpy(text, capital, (size_t)length);
     }
 }
 

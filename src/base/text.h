@@ -28,10 +28,6 @@ char *ica_text_copy_utf8(const char *bytes, size_t size);
 /* Like ica_text_copy_utf8(), but preserves control characters other than 0. */
 char *ica_text_copy_exact(const char *bytes, size_t size);
 
-/* Owned UTF-8 copy of `size` bytes that are UTF-8 already, or else Windows-1252, which includes
- * Latin-1. NULL when memory is short. */
-char *ica_text_copy_legacy(const char *bytes, size_t size);
-
 /* Length of the well-formed UTF-8 sequence (RFC 3629) that the `size` > 0 bytes begin with; 0 if
  * there is none. */
 size_t ica_text_utf8_length(const char *bytes, size_t size);
@@ -39,6 +35,9 @@ size_t ica_text_utf8_length(const char *bytes, size_t size);
 /* Length of the longest start of `text` that has at most `max` bytes and ends with a whole UTF-8
  * character. */
 size_t ica_text_cut(const char *text, size_t max);
+
+/* How many of `size` bytes, from their start, are well-formed UTF-8. */
+size_t ica_text_utf8_prefix(const char *bytes, size_t size);
 
 /* Whether `size` bytes are well-formed UTF-8 (RFC 3629: no surrogates, no overlong forms). */
 bool ica_text_is_utf8(const char *bytes, size_t size);
@@ -69,8 +68,7 @@ const char *ica_path_name(const char *path);
 /* The length of `path` without the suffix of its name. A name's leading dot begins no suffix. */
 size_t ica_path_stem_length(const char *path);
 
-/* Make the first letter a capital, in place. Only for ASCII and Latin-1 letters, which are all that
- * our languages begin a word with. */
+/* Make the first letter a capital, in place, unless that has another number of bytes. */
 void ica_text_capitalise(char *text);
 
 #define ICA_MAX_EDIT_DISTANCE 64

@@ -1,10 +1,12 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Reads user-edited text files, accepting byte order marks, UTF-16 and any line ending. */
+/* Reads user-edited text files, in the encodings of encoding.h and with any line ending. */
 #include "base/text_file.h"
 
 #include <stdbool.h>
+#include <stdlib.h>
 #include <string.h>
 
+#include "base/encoding.h"
 #include "base/file_io.h"
 #include "base/memory.h"
 #include "base/text.h"
@@ -15,68 +17,24 @@
 
 /* ---- Bytes to text --------------------------------------------------------------------------- */
 
-enum encoding { BYTES, UTF16_LE, UTF16_BE };
-
-/* Detect UTF-16 by the byte order mark or, without one, by a 0 byte in the first character. */
-static enum encoding find_encoding(const struct ica_buffer *text)
+/* The buffer's maximum has limited the file, so the text may exceed it. */
+static enum ica_status convert_to_utf8(struct ica_buffer *file, struct ica_error *err)
 {
-    if (text->size < 2 || text->size % 2 != 0) {
-        return BYTES;
+    size_t room = ICA_TEXT_ROOM(file->size);
+    char *text = malloc(room);
+    if (!text) {
+        return ica_error_nomem(err, "a text file");
     }
-    unsigned first = text->data[0];
-    unsigned second = text->data[1];
-    return (first == 0xFF && second == 0xFE) || (first && !second)   ? UTF16_LE
-           : (first == 0xFE && second == 0xFF) || (!first && second) ? UTF16_BE
-                                                                     : BYTES;
-}
-
-/* Decode the UTF-16 character at `*at` and advance past it; 0 for an unpaired surrogate. */
-static uint32_t next_utf16(const struct ica_buffer *text, enum encoding encoding, size_t *at)
-{
-    uint32_t units[2] = {0};
-    for (size_t i = 0; i < 2 && *at + 2 * i < text->size; i++) {
-        const uint8_t *unit = text->data + *at + 2 * i;
-        units[i] = encoding == UTF16_LE ? unit[0] | (uint32_t)unit[1] << 8
-                                        : unit[1] | (uint32_t)unit[0] << 8;
-    }
-    bool is_surrogate = units[0] >> 11 == 0xD800 >> 11;
-    bool is_pair = units[0] >> 10 == 0xD800 >> 10 && units[1] >> 10 == 0xDC00 >> 10;
-    *at += is_pair ? 4 : 2;
-    return is_pair        ? 0x10000 + ((units[0] & 0x3FF) << 10 | (units[1] & 0x3FF))
-           : is_surrogate ? 0
-                          : units[0];
-}
-
-/* Write a character as UTF-8 and return how many bytes it has. */
-static size_t encode(uint32_t c, uint8_t out[4])
-{
-    static const uint8_t leads[] = {0, 0, 0xC0, 0xE0, 0xF0};
-    size_t size = c < 0x80 ? 1 : c < 0x800 ? 2 : c < 0x10000 ? 3 : 4;
-    for (size_t i = size; i-- > 1; c >>= 6) {
-        out[i] = (uint8_t)(0x80 | (c & 0x3F));
-    }
-    out[0] = (uint8_t)(leads[size] | c);
-    return size;
-}
-
-static enum ica_status convert_to_utf8(struct ica_buffer *text, enum encoding encoding,
-                                       struct ica_error *err)
-{
-    struct ica_buffer out = {.max_bytes = text->max_bytes};
-    enum ica_status status = ICA_OK;
-    for (size_t at = 0; at < text->size && !status;) {
-        uint8_t bytes[4];
-        size_t size = encode(next_utf16(text, encoding, &at), bytes);
-        status = ica_buffer_append(&out, bytes, size, err);
-    }
-    ica_buffer_move(text, &out);
-    return status;
+    size_t size = ica_text_from_bytes(ica_buffer_text(file), file->size, ICA_FROM_FILE, text, room);
+    ica_buffer_move(file, &(struct ica_buffer){(uint8_t *)text, size, room, file->max_bytes});
+    return ICA_OK;
 }
 
 enum ica_status ica_text_decode(struct ica_buffer *text, struct ica_error *err)
 {
-    enum encoding encoding = find_encoding(text);
-    enum ica_status status = encoding == BYTES ? ICA_OK : convert_to_utf8(text, encoding, err);
+    /* UTF-8 is not copied: it may be large, or a secret that its owner will erase. */
+    bool is_utf8 = ica_text_is_utf8(ica_buffer_text(text), text->size);
+    enum ica_status status = is_utf8 ? ICA_OK : convert_to_utf8(text, err);
     size_t kept = 0;
     size_t line = 1;
     size_t begin = text->size >= BOM_SIZE && memcmp(text->data, BOM, BOM_SIZE) == 0 ? BOM_SIZE : 0;

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Reads user-edited text files. Byte order marks, UTF-16 and all kinds of line ending are accepted,
- * and errors give the line number. */
+/* Reads user-edited text files, in the encodings of encoding.h and with any line ending. Errors
+ * give the line number. */
 #ifndef ICA_BASE_TEXT_FILE_H
 #define ICA_BASE_TEXT_FILE_H
 
@@ -14,9 +14,9 @@
 enum ica_status ica_text_file_read(const char *path, struct ica_buffer *out,
                                    struct ica_error *err) ICA_MUST_CHECK;
 
-/* Normalise a file's bytes in place: no byte order mark or 0 bytes, '\n' line endings, and UTF-16
- * converted to UTF-8. Non-Unicode encodings are not converted. Fails with ICA_EINVALID if the file
- * is not text (the message begins with the line number), ICA_ETOOLARGE or ICA_ENOMEM. */
+/* Replace a file's bytes with UTF-8 that has '\n' line endings, and no byte order mark or 0 bytes.
+ * Fails with ICA_EINVALID if the file is not text (the message begins with the line number), or
+ * ICA_ENOMEM. */
 enum ica_status ica_text_decode(struct ica_buffer *text, struct ica_error *err) ICA_MUST_CHECK;
 
 /* Line iterator. Modifies the text. */

@@ -9,6 +9,7 @@
 #include "adapters/decoding/lcms/lcms_colour.h"
 #include "adapters/decoding/local_decoder/local_decoder.h"
 #include "adapters/decoding/sandboxed_decoder/decode_messages.h"
+#include "base/encoding.h"
 #include "base/helper.h"
 #include "helpers/limits.h"
 #include "program/codecs/codecs.h"
@@ -112,6 +113,7 @@ int main(void)
     receive(&limits, sizeof limits);
     ica_helper_limit_memory(shared.size + limits.max_decode_bytes + OWN_BYTES);
     struct ica_decoder *decoder = open_decoder(&limits);
+    ica_encoding_preload();
     ready.status = ica_sandbox_enter(ICA_SANDBOX_NO_FILES) ? ICA_OK : ICA_EUNAVAILABLE;
     send_message(&ready);
     for (;;) {

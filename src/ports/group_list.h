@@ -19,7 +19,7 @@ enum ica_row_gap {
 
 #define ICA_MAX_COLUMN_TITLE 80
 
-/* Borrowed, in UTF-8 or whatever bytes the list has. */
+/* Borrowed, in UTF-8. */
 struct ica_listed_image {
     const char *path;  /* may be from another machine, or lack its extension */
     const char *group; /* unique key of its group; "": ungrouped */

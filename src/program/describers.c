@@ -11,7 +11,6 @@
 #include "adapters/stores/vector_files/precomputed_vectors.h"
 #include "adapters/system/system_clock/system_clock.h"
 #include "application/describing/describers.h"
-#include "base/text.h"
 #include "base/text_file.h"
 #include "cli/secret.h"
 #include "program/program.h"
@@ -28,9 +27,8 @@ static enum ica_status read_prompt(const char *path, struct ica_buffer *prompt,
     while (!status && prompt->size > 0 && strchr(" \t\r\n", prompt->data[prompt->size - 1])) {
         prompt->data[--prompt->size] = 0;
     }
-    if (!status &&
-        (prompt->size == 0 || !ica_text_is_utf8(ica_buffer_text(prompt), prompt->size))) {
-        status = ica_error_set(err, ICA_EINVALID, "The file is empty or not valid UTF-8.");
+    if (!status && prompt->size == 0) {
+        status = ica_error_set(err, ICA_EINVALID, "The file is empty.");
     }
     return status ? ica_error_prefix(err, status, "--openai-prompt %.200s: ", path) : ICA_OK;
 }

@@ -126,7 +126,8 @@ static void test_names_that_every_system_takes(void **state)
     assert_int_equal(fclose(cases), 0);
     assert_portable("new\nline\t.jpg", "new_line_.jpg");
     assert_portable("caf\xE9.jpg", "caf\xC3\xA9.jpg"); /* Latin-1 */
-    assert_portable("\x80.jpg", "_.jpg");
+    assert_portable("\x80.jpg", "€.jpg");
+    assert_portable("\xFF\xFE.jpg", "ÿþ.jpg"); /* a name is never UTF-16 */
 }
 
 static void test_long_names(void **state)

@@ -455,6 +455,20 @@ static void test_facts_of_photos(void **state)
     }
 }
 
+/* The sandbox cannot open files, so iconv's module must be loaded before. */
+static void test_metadata_in_windows_1252(void **state)
+{
+    struct ica_decoded decoded;
+    struct test_file file = test_file_read("photo.jpg");
+    char *model = memmem(file.bytes, file.size, "EOS 80D", strlen("EOS 80D"));
+    assert_non_null(model);
+    *model = '\xC9';
+    assert_int_equal(decode(*state, file.bytes, file.size, &decoded, NULL), ICA_OK);
+    assert_string_equal(decoded.info.facts.camera, "Canon ÉOS 80D");
+    ica_decoded_clear(&decoded);
+    free(file.bytes);
+}
+
 static void test_extreme_shapes(void **state)
 {
     static const char *const files[] = {"1x1.png", "1x20000.png"};
@@ -834,6 +848,7 @@ int main(void)
         cmocka_unit_test(test_the_header_alone),
         cmocka_unit_test(test_header_facts),
         cmocka_unit_test(test_facts_of_photos),
+        cmocka_unit_test(test_metadata_in_windows_1252),
         cmocka_unit_test(test_extreme_shapes),
         cmocka_unit_test(test_no_thumbnail_unless_wanted),
         cmocka_unit_test(test_both_sides_can_be_stretched),

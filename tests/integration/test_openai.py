@@ -300,7 +300,7 @@ class OpenaiTest(unittest.TestCase):
         large = self.folder / "large"
         large.write_text("k" * 10000)
         binary = self.folder / "binary"
-        binary.write_bytes(b"\xff\xff\xff")
+        binary.write_bytes(b"\xff\0\xff")
         url = ("--openai-url", "http://localhost:1/v1")
         cases = [
             ((), INVALID, "--openai-url, such as http://localhost:8080/v1"),
@@ -311,7 +311,7 @@ class OpenaiTest(unittest.TestCase):
             ((*url, "--openai-key-file", empty), INVALID, "An API key must be one line"),
             ((*url, "--openai-key-file", lines), INVALID, "An API key must be one line"),
             ((*url, "--openai-key-file", large), 4, "limit"),
-            ((*url, "--openai-prompt", binary), INVALID, "not valid UTF-8"),
+            ((*url, "--openai-prompt", binary), INVALID, "plain text in UTF-8"),
             ((*url, "--openai-images", "9"), INVALID, "a whole number from 1 to 8"),
         ]
         for more, status, words in cases:

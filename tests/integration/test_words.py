@@ -65,7 +65,7 @@ class Words(unittest.TestCase):
             self.add_clip() if words.startswith("none") else None
         done = self.cluster("--describer", "zero-shot")
         self.assertIn("text encoder", done.stderr)
-        self.phrases.write_bytes(b"fine\nnot \xff text\n")
+        self.phrases.write_bytes(b"fine\nnot \0 text\n")
         done = self.cluster("--model", "clip-tiny", "--phrases", self.phrases)
         self.assertIn("Line 2", done.stderr)
 

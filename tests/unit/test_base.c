@@ -109,6 +109,19 @@ static void test_text_becomes_valid_utf8(void **state)
     assert_utf8_copy("", 0, "");
 }
 
+static void test_capitals(void **state)
+{
+    (void)state;
+    static const char *const cases[][2] = {{"", ""},         {"água", "Água"}, {"łódź", "Łódź"},
+                                           {"ılık", "ılık"}, {"3d", "3d"},     {"\xE9", "\xE9"}};
+    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+        char text[16];
+        (void)snprintf(text, sizeof text, "%s", cases[i][0]);
+        ica_text_capitalise(text);
+        assert_string_equal(text, cases[i][1]);
+    }
+}
+
 static void test_utf8_is_checked_at_every_position(void **state)
 {
     (void)state;
@@ -198,6 +211,7 @@ int main(void)
         cmocka_unit_test(test_buffer_stops_at_its_maximum),
         cmocka_unit_test(test_arrays_check_sizes),
         cmocka_unit_test(test_text_becomes_valid_utf8),
+        cmocka_unit_test(test_capitals),
         cmocka_unit_test(test_utf8_is_checked_at_every_position),
         cmocka_unit_test(test_cut_keeps_whole_characters),
         cmocka_unit_test(test_numbers_are_checked),

@@ -60,6 +60,13 @@ static void test_dates(void **state)
         {"    :  :     :  :  ", "", ""},
         {"2019:13:01 10:20:30", "", ""},
         {"2019:05:01 10:60:30", "", ""},
+        {"2019:05:01 10:20:75", "", ""},
+        {"2019:05:01 10:20:30:123", "2019:05:01 10:20:30", ""},
+        {"0001:01:01 00:00:00", "0001:01:01 00:00:00", ""},
+        {"1979-00-00T00:00:00", "1979:00:00 00:00:00", ""},
+        {"20000000", "", ""},
+        {"2019:05:45", "", ""},
+        {"19:05:01 10:20:30", "", ""},
         {"2019:05", "2019:05:00 00:00:00", ""},
         {"2019:  :     :  :  ", "2019:00:00 00:00:00", ""},
         {"2019:00:05", "", ""},
@@ -98,8 +105,10 @@ static void test_texts(void **state)
     assert_string_equal(out, "a b c");
     ica_photo_text("Caf\xe9 M\xfcn\xe9", 10, out, sizeof out); /* cut before half a character */
     assert_string_equal(out, "Café Mün");
-    ica_photo_text("\x80\x9f\xff", 3, out, sizeof out);
-    assert_string_equal(out, "ÿ");
+    ica_photo_text("\x80\x92\xff", 3, out, sizeof out);
+    assert_string_equal(out, "€’ÿ");
+    ica_photo_text("São Tom\xc3", 9, out, sizeof out); /* UTF-8 that its writer has cut */
+    assert_string_equal(out, "São TomÃ");
 }
 
 /* Whatever the bytes, a text is UTF-8 and has no control characters. */

@@ -62,12 +62,11 @@ static void write_text(struct writer *writer, const uint32_t *text, bool with_ma
     }
 }
 
-/* The text starts with a Latin character, which detection needs if there is no byte order mark. */
 static void random_text(uint32_t *text, size_t size, struct test_random *random)
 {
     static const uint32_t some[] = {'a', '#', '"', '=', ' ', '\n', 0xE9, 0x3A9, 0x20AC, 0x1F600};
     for (size_t i = 0; i < size; i++) {
-        text[i] = i ? some[test_random_below(random, ICA_ARRAY_LEN(some))] : 'x';
+        text[i] = some[test_random_below(random, ICA_ARRAY_LEN(some))];
     }
     text[size] = 0;
 }
@@ -85,7 +84,7 @@ static void test_all_encodings_mean_the_same(void **state)
         for (int way = 0; way < 3 * 2 * 2 * 2; way++) {
             struct writer other = {
                 .wide = way & 1, .big_endian = way & 2, .line_end = line_ends[way / 8]};
-            write_text(&other, text, way & 4);
+            write_text(&other, text, other.wide || (way & 4));
             assert_int_equal(ica_text_decode(&other.out, NULL), ICA_OK);
             assert_int_equal(other.out.size, plain.out.size);
             assert_string_equal(ica_buffer_text(&other.out), ica_buffer_text(&plain.out));
@@ -120,7 +119,9 @@ static void test_odd_files(void **state)
     ASSERT_TEXT("\xEF\xBB\xBF", "");
     ASSERT_TEXT("\xFF\xFE", "");
     ASSERT_TEXT("\r\r\n\n", "\n\n\n");
-    ASSERT_TEXT("caf\xE9", "caf\xE9"); /* Latin-1 passes; callers check for UTF-8. */
+    ASSERT_TEXT("caf\xE9\r\x80 \x84Gru\xDF\x93 \x81", "café\n€ „Gruß“ \uFFFD"); /* Windows-1252 */
+    ASSERT_TEXT("\uFEFFchá\ncaf\xE9", "chá\ncafé"); /* added to a file in UTF-8 */
+    ASSERT_NONE("a\0b\0", "Line 1 ");               /* UTF-16 without its mark */
     ASSERT_NONE("a\nb\0c", "Line 2 ");
     ASSERT_NONE("\xFF\xFE\0\0a\0\0\0", "Line 1 "); /* UTF-32 */
     ASSERT_NONE("\xFF\xFE"

@@ -163,17 +163,14 @@ static enum ica_status visit(void *context, const struct ica_listed_image *image
     if (found.n == 0) {
         return ICA_OK;
     }
-    char *group = ica_text_copy_legacy(image->group, strlen(image->group));
-    char *name = ica_text_copy_legacy(image->name, strlen(image->name));
-    if (group && name) {
-        ica_text_tidy_spaces(group);
-        listing->n_gaps[image->gap ? image->gap : ICA_GAP_LABEL] += !*group;
-        status = *group ? put_images(listing, &found, group, name, err) : ICA_OK;
-    } else {
-        status = ica_error_nomem(err, "a label");
+    char *group = ica_text_copy(image->group);
+    if (!group) {
+        return ica_error_nomem(err, "a label");
     }
+    ica_text_tidy_spaces(group);
+    listing->n_gaps[image->gap ? image->gap : ICA_GAP_LABEL] += !*group;
+    status = *group ? put_images(listing, &found, group, image->name, err) : ICA_OK;
     free(group);
-    free(name);
     return status;
 }
 

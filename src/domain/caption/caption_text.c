@@ -5,6 +5,7 @@
 #include <stdbool.h>
 #include <stdint.h>
 #include <string.h>
+#include <utf8proc.h>
 
 #include "base/text.h"
 
@@ -47,16 +48,6 @@ static struct part without_thoughts(struct part part)
     return after_last(part, THOUGHT_BEGIN) ? (struct part){part.bytes, 0} : part;
 }
 
-static uint32_t code_point(const char *bytes, size_t size)
-{
-    const unsigned char *b = (const unsigned char *)bytes;
-    uint32_t code = size == 1 ? b[0] : b[0] & (0xFFu >> (size + 1));
-    for (size_t i = 1; i < size; i++) {
-        code = code << 6 | (b[i] & 0x3F);
-    }
-    return code;
-}
-
 static bool is_blank(uint32_t code)
 {
     return code == ' ' || code == '\t' || code == 0xA0 || (code >= 0x2000 && code <= 0x200A) ||
@@ -93,11 +84,12 @@ static struct line cut_line(struct part *rest)
     bool blank = false;
     while (rest->size > 0) {
         const char *bytes = rest->bytes;
-        size_t size = ica_text_utf8_length(rest->bytes, rest->size);
-        size_t step = size ? size : 1;
-        rest->bytes += step;
-        rest->size -= step;
-        uint32_t code = size ? code_point(bytes, size) : 0;
+        int32_t found;
+        ptrdiff_t length = utf8proc_iterate((const uint8_t *)bytes, (ptrdiff_t)rest->size, &found);
+        size_t size = length > 0 ? (size_t)length : 1;
+        uint32_t code = length > 0 ? (uint32_t)found : 0;
+        rest->bytes += size;
+        rest->size -= size;
         if (ends_line(code)) {
             break;
         }

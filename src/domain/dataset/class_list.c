@@ -7,12 +7,12 @@
 #include <string.h>
 #include <strings.h>
 
-#include "base/csv_reader.h"
 #include "base/memory.h"
 #include "base/option.h"
 #include "base/text.h"
 #include "base/text_file.h"
 #include "domain/dataset/class_tree.h"
+#include "domain/dataset/csv_reader.h"
 
 #define DIGITS       "0123456789"
 #define NUMBER_MARKS " .,:)=-"
@@ -37,38 +37,6 @@ struct grid {
 };
 
 /* ---- Cells ---- */
-
-/* The number of lines that have the delimiter outside quotes. */
-static size_t count_lines_with(const char *text, char delimiter)
-{
-    size_t n = 0;
-    bool is_quoted = false;
-    bool is_counted = false;
-    for (; *text; text++) {
-        is_quoted = *text != '\n' && is_quoted != (*text == '"');
-        is_counted &= *text != '\n';
-        if (*text == delimiter && !is_quoted && !is_counted) {
-            is_counted = true;
-            n++;
-        }
-    }
-    return n;
-}
-
-/* The one on the most lines. Names have commas more often than the others, so these win a tie. */
-static char find_delimiter(const char *text)
-{
-    char best = ',';
-    size_t most = 1;
-    for (const char *delimiter = ICA_CSV_DELIMITERS; *delimiter; delimiter++) {
-        size_t n = count_lines_with(text, *delimiter);
-        if (n >= most) {
-            best = *delimiter;
-            most = n;
-        }
-    }
-    return best;
-}
 
 /* Fill the grid, whose arrays have room for `text`. */
 static enum ica_status split(struct grid *grid, const char *text, char delimiter,
@@ -266,14 +234,15 @@ static bool is_prose(const char *text)
 /* Leave only the names in the grid. */
 static enum ica_status find_names(struct grid *grid, char *text, struct ica_error *err)
 {
-    char declared = ica_csv_declared_delimiter(&text);
-    char delimiter = (char)(declared ? declared : find_delimiter(text));
+    const char *start = text;
+    char delimiter = ica_csv_find_delimiter(&text);
+    bool is_declared = text != start;
     enum ica_status status = split(grid, text, delimiter, err);
     if (status || grid->n_rows == 0) {
         return status;
     }
     if (grid->n_rows == 1) {
-        bool is_mixed = !declared && delimiter != ',' && count_lines_with(text, ',') > 0;
+        bool is_mixed = !is_declared && delimiter != ',' && ica_csv_count_votes(text, ',') > 0;
         return is_mixed ? ica_error_set(err, ICA_EINVALID,
                                         "The names are separated by both commas and %s. Use one "
                                         "of them, and put a name that has the other in quotes.",
@@ -430,13 +399,13 @@ enum ica_status ica_class_option_read(const char *value, struct ica_buffer *out,
 
 enum ica_status ica_class_list_decode(struct ica_buffer *file, struct ica_error *err)
 {
+    struct ica_buffer text = {0};
     enum ica_status status = ica_text_decode(file, err);
-    char *text = ica_text_copy_legacy(ica_buffer_text(file), file->size);
-    ica_buffer_clear(file);
+    ica_buffer_move(&text, file);
     if (!status) {
-        status = text ? ica_class_list_read(text, file, err) : ica_error_nomem(err, "the names");
+        status = ica_class_list_read(ica_buffer_text(&text), file, err);
     }
-    free(text);
+    ica_buffer_clear(&text);
     return status || file->size > 0 ? status
                                     : ica_error_set(err, ICA_EINVALID, "The file is empty.");
 }

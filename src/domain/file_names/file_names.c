@@ -9,6 +9,7 @@
 #include <strings.h>
 #include <utf8proc.h>
 
+#include "base/encoding.h"
 #include "base/memory.h"
 #include "base/text.h"
 
@@ -16,39 +17,14 @@
  * Follows the rules of Windows ("Naming Files, Paths, and Namespaces" in its documentation). FAT
  * and exFAT reject the same characters. */
 
-/* Write the portable UTF-8 form of the character at `text`; returns the bytes consumed. */
-static size_t convert(const char *text, size_t size, char out[5])
-{
-    unsigned char byte = (unsigned char)*text;
-    size_t length = ica_text_utf8_length(text, size);
-    if (length == 0 && byte >= 0xA0) { /* the letters of Latin-1 */
-        (void)memcpy(out, (const char[]){(char)(0xC0 | byte >> 6), (char)(0x80 | (byte & 63)), 0},
-                     3);
-        return 1;
-    }
-    if (length == 0 || byte < ' ' || byte == 0x7F || strchr("/\\:*?\"<>|", byte)) {
-        (void)memcpy(out, "_", 2);
-        return 1;
-    }
-    memcpy(out, text, length);
-    out[length] = 0;
-    return length;
-}
-
 void ica_portable_text(char out[ICA_NAME_SIZE], const char *text, size_t size)
 {
-    size_t used = 0;
-    char character[5];
-    for (size_t i = 0; i < size;) {
-        i += convert(text + i, size - i, character);
-        size_t length = strlen(character);
-        if (used + length >= ICA_NAME_SIZE) {
-            break;
+    size_t length = ica_text_from_bytes(text, size, ICA_FROM_NAME, out, ICA_NAME_SIZE);
+    for (size_t i = 0; i < length; i++) {
+        if ((unsigned char)out[i] < ' ' || strchr("\x7F/\\:*?\"<>|", out[i])) {
+            out[i] = '_';
         }
-        memcpy(out + used, character, length);
-        used += length;
     }
-    out[used] = 0;
 }
 
 size_t ica_name_length(const char *name, size_t size)

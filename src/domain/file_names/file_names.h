@@ -14,8 +14,8 @@
 
 #define ICA_NAME_SIZE 256 /* file systems allow at most 255 bytes */
 
-/* Put `size` bytes of a name into `out`: reserved and control characters become "_", and invalid
- * UTF-8 is read as Latin-1. Truncates at a character boundary. */
+/* Put `size` bytes of a name into `out` as text (base/encoding.h), with "_" for reserved and
+ * control characters. Truncates at a character boundary. */
 void ica_portable_text(char out[ICA_NAME_SIZE], const char *text, size_t size);
 
 /* Length without the dots and blanks at the end, which Windows drops. */

@@ -112,8 +112,8 @@ void ica_photo_take_date(struct ica_image_info *info, enum ica_date_kind kind, c
         return;
     }
     char taken_at[ICA_TAKEN_AT_SIZE];
-    (void)snprintf(taken_at, sizeof taken_at, "%04d",
-                   parts.tm_year + TM_FIRST_YEAR); /* %Y does not pad */
+    /* %Y does not pad years below 1000. */
+    (void)snprintf(taken_at, sizeof taken_at, "%04d", parts.tm_year + TM_FIRST_YEAR);
     (void)strftime(taken_at + 4, sizeof taken_at - 4, ":%m:%d %H:%M:%S", &parts);
     if (is_epoch(taken_at, kind)) {
         return;

@@ -7,6 +7,7 @@
 #include <string.h>
 #include <strings.h>
 
+#include "base/encoding.h"
 #include "base/memory.h"
 #include "base/text.h"
 #include "base/word_list.h"
@@ -14,40 +15,42 @@
 #include "domain/image/photo_date.h"
 #include "domain/image/photo_name.h"
 
-#define EARTH_KM 6371 /* radius */
+#define EARTH_KM       6371 /* radius */
+#define MAX_TEXT_BYTES 4096 /* read of a string; no caller keeps more */
 
 /* Words that begin a company suffix: "NIKON CORPORATION", "CASIO COMPUTER CO.,LTD." */
 static const char legal_words[] = "AG Camera Co Company Computer Corp Corporation Electronics "
                                   "Electric GmbH Imaging Inc Limited Ltd Optical Techwin";
 
-/* Control characters count as blanks, also those of Latin-1. */
-static bool is_blank(unsigned char c, bool is_latin)
+/* Control characters count as blanks. */
+static bool is_blank(char c)
 {
-    return c <= ' ' || c == 0x7f || (is_latin && c < 0xa0);
+    return (unsigned char)c <= ' ' || c == 0x7f;
 }
 
 void ica_photo_text(const char *bytes, size_t n_bytes, char *out, size_t size)
 {
-    size_t used = 0;
     size_t at = 0;
-    while (at < n_bytes && (used == 0 || bytes[at])) {
-        unsigned char c = (unsigned char)bytes[at];
-        const char latin[] = {(char)(0xc0 | c >> 6), (char)(0x80 | (c & 0x3f))};
-        size_t length = ica_text_utf8_length(bytes + at, n_bytes - at);
-        const char *from = length ? bytes + at : latin;
-        size_t n = length ? length : sizeof latin;
-        at += length ? length : 1;
-        if (is_blank(c, !length)) {
-            from = " ";
-            n = used && out[used - 1] != ' ';
-        }
-        if (used + n >= size) {
-            break;
-        }
-        memcpy(out + used, from, n);
-        used += n;
+    while (at < n_bytes && is_blank(bytes[at])) {
+        at++;
     }
-    used -= used && out[used - 1] == ' ';
+    char text[MAX_TEXT_BYTES] = "";
+    if (at < n_bytes) {
+        size_t length = strnlen(bytes + at, n_bytes - at);
+        (void)ica_text_from_bytes(bytes + at, length, ICA_FROM_NAME, text, sizeof text);
+    }
+    size_t used = 0;
+    for (const char *c = text; *c; c++) {
+        if (!is_blank(*c)) {
+            text[used++] = *c;
+        } else if (!is_blank(c[1])) {
+            text[used++] = ' ';
+        }
+    }
+    text[used] = '\0';
+    used = ica_text_cut(text, size - 1);
+    used -= used && text[used - 1] == ' ';
+    memcpy(out, text, used);
     out[used] = '\0';
 }
 

@@ -66,8 +66,8 @@ struct ica_photo_facts {
 
 struct ica_image_info;
 
-/* Copy a string, trimming and collapsing spaces. Invalid UTF-8 is read as Latin-1, which old
- * cameras write. Truncates to `size`. */
+/* Copy a string as text (base/encoding.h), because old cameras do not write UTF-8. Trims and
+ * collapses spaces, and truncates to `size`. */
 void ica_photo_text(const char *bytes, size_t n_bytes, char *out, size_t size);
 
 /* Set the image's date, unless it has one of this kind or a better one. Accepts the EXIF form,

@@ -9,8 +9,8 @@
 #include <sys/stat.h>
 
 #include "base/deadline.h"
+#include "base/encoding.h"
 #include "base/file_io.h"
-#include "base/text.h"
 #include "domain/image/format.h"
 #include "support/files/folders.h"
 #include "support/files/system_folder.h"

@@ -29,8 +29,7 @@ void ica_pictures_folder(char path[static PATH_MAX]);
 
 #define ICA_SHOWN_PATH_SIZE ((size_t)3 * PATH_MAX)
 
-/* Write `path` in UTF-8, reading each name that is not UTF-8 as Latin-1. False if memory is short.
- */
+/* Write `path` in UTF-8, name by name (base/encoding.h). False if memory is short. */
 bool ica_folder_path_show(const char *path, char text[static ICA_SHOWN_PATH_SIZE]);
 
 /* The reverse: returns `path`, filled with the existing path that is shown as `text`, or `text` if

@@ -7,8 +7,8 @@
 
 #include <string.h>
 
+#include "base/encoding.h"
 #include "base/memory.h"
-#include "base/text.h"
 #include "domain/image/tiff_block.h"
 #include "support/xmp/xml_text.h"
 

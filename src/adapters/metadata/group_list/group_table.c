@@ -93,18 +93,14 @@ static struct line try_line(char *start, char delimiter, const struct ica_list_r
     return line;
 }
 
-/* The first of the best lines near the top, with the delimiter that splits it most. */
-static struct line find_best_line(char *text, const char *delimiters,
+/* The first of the best lines near the top. */
+static struct line find_best_line(char *text, char delimiter,
                                   const struct ica_list_reading *reading)
 {
     struct line best = {0};
     for (size_t i = 0; i <= MAX_LINES_ABOVE && *text && best.rank < HEADER; i++) {
-        for (const char *delimiter = delimiters; *delimiter; delimiter++) {
-            struct line line = try_line(text, *delimiter, reading);
-            bool is_same = line.rank == best.rank && line.start == best.start;
-            best =
-                line.rank > best.rank || (is_same && line.n_filled > best.n_filled) ? line : best;
-        }
+        struct line line = try_line(text, delimiter, reading);
+        best = line.rank > best.rank ? line : best;
         text = next_line(text);
     }
     return best;
@@ -290,10 +286,10 @@ enum ica_status ica_group_table_read(struct ica_buffer *text,
 {
     char none[] = "";
     char *start = text->size ? (char *)text->data : none;
-    const char declared[] = {ica_csv_declared_delimiter(&start), 0};
-    struct line line = find_best_line(start, *declared ? declared : ICA_CSV_DELIMITERS, reading);
+    char delimiter = ica_csv_find_delimiter(&start);
+    struct line line = find_best_line(start, delimiter, reading);
     if (line.rank <= ROW && separate_at_blanks(start)) {
-        line = find_best_line(start, "\t", reading);
+        line = find_best_line(start, '\t', reading);
     }
     if (line.rank == OTHER_TEXT) {
         return ica_error_set(err, ICA_EINVALID,

@@ -6,7 +6,7 @@
 
 #include <stdbool.h>
 
-#include "base/csv_reader.h"
+#include "domain/dataset/csv_reader.h"
 #include "ports/group_list.h"
 
 #define ICA_MAX_LIST_COLUMNS ICA_MAX_CSV_FIELDS

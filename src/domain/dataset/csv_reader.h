@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Reads delimited text as people and spreadsheets write it: RFC 4180, but with any delimiter and
  * with blanks around the fields. */
-#ifndef ICA_BASE_CSV_READER_H
-#define ICA_BASE_CSV_READER_H
+#ifndef ICA_DOMAIN_DATASET_CSV_READER_H
+#define ICA_DOMAIN_DATASET_CSV_READER_H
 
 #include <stdbool.h>
 #include <stddef.h>
@@ -22,8 +22,13 @@ struct ica_csv_reader {
 /* Read the next row; false at the end. */
 bool ica_csv_read_row(struct ica_csv_reader *reader);
 
-/* Some spreadsheets begin with a line such as "sep=;". Skip it and return its delimiter, or 0. */
-char ica_csv_declared_delimiter(char **text);
+/* The delimiter that a first line such as "sep=;" declares, which is skipped; or else the one with
+ * the most votes. Fields have commas more often than the others, so these win a tie. */
+char ica_csv_find_delimiter(char **text);
+
+/* A row has one vote for a delimiter that it has outside quotes, and many for the one beside an
+ * image's name. */
+size_t ica_csv_count_votes(char *text, char delimiter);
 
 /* Whether two column titles are the same, as "File Name", "file_name" and "filename" are. */
 bool ica_csv_is_title(const char *a, const char *b);
