@@ -16,11 +16,11 @@
 #include <strings.h>
 #include <time.h>
 
-#include "adapters/describers/concepts/concepts_describer.h"
 #include "adapters/describers/concepts/vocabulary_tables.h"
 #include "adapters/stores/vector_files/precomputed_vectors.h"
 #include "base/memory.h"
 #include "base/text.h"
+#include "domain/description/describe_groups.h"
 #include "support/npy.h"
 
 #define MAX_LINE    2048
@@ -180,7 +180,7 @@ static void clear_set(struct image_set *set)
 }
 
 /* Describe the rows `members` as one cluster. */
-static void describe(struct ica_describer *describer, const struct image_set *set, size_t *members,
+static void describe(const struct ica_name_tree *tree, const struct image_set *set, size_t *members,
                      size_t n, struct ica_description *out)
 {
     struct ica_features features = {
@@ -191,20 +191,21 @@ static void describe(struct ica_describer *describer, const struct image_set *se
     struct ica_colour_shares *colours = ica_array_new(features.n, sizeof *colours);
     struct ica_cluster cluster = {.members = members, .n_members = n};
     struct ica_clustering clustering = {.n = features.n, .n_clusters = 1, .clusters = &cluster};
-    const struct ica_describe_request request = {
+    const struct ica_naming_input input = {
+        .scored.tree = tree,
         .features = &features,
         .colours = colours,
         .clustering = &clustering,
     };
     struct ica_error err = {0};
-    if (!colours || ica_describer_describe(describer, &request, NULL, out, &err) != ICA_OK) {
+    if (!colours || ica_describe_groups(&input, NULL, out, &err) != ICA_OK) {
         fprintf(stderr, "%s\n", colours ? err.text : "out of memory");
         exit(1);
     }
     free(colours);
 }
 
-static void measure_class(struct ica_describer *describer, const struct key *key,
+static void measure_class(const struct ica_name_tree *tree, const struct key *key,
                           const struct image_set *set, const char *name, size_t first, size_t n,
                           const struct options *options, uint64_t *state, size_t totals[N_VERDICTS])
 {
@@ -221,7 +222,7 @@ static void measure_class(struct ica_describer *describer, const struct key *key
             members[other] = swap;
         }
         struct ica_description description;
-        describe(describer, set, members, options->size, &description);
+        describe(tree, set, members, options->size, &description);
         enum verdict verdict = judge(key, name, set->classes[first], description.text);
         counts[verdict]++;
         totals[verdict]++;
@@ -234,7 +235,7 @@ static void measure_class(struct ica_describer *describer, const struct key *key
            set->classes[first], counts[RIGHT], counts[PARENT], counts[VAGUE], counts[WRONG]);
 }
 
-static void measure_speed(struct ica_describer *describer, const struct image_set *set)
+static void measure_speed(const struct ica_name_tree *tree, const struct image_set *set)
 {
     size_t members[1000];
     for (size_t i = 0; i < 1000; i++) {
@@ -246,7 +247,7 @@ static void measure_speed(struct ica_describer *describer, const struct image_se
         struct timespec end;
         struct ica_description description;
         clock_gettime(CLOCK_MONOTONIC, &start);
-        describe(describer, set, members, 1000, &description);
+        describe(tree, set, members, 1000, &description);
         clock_gettime(CLOCK_MONOTONIC, &end);
         double ms =
             (double)(end.tv_sec - start.tv_sec) * 1e3 + (double)(end.tv_nsec - start.tv_nsec) / 1e6;
@@ -255,7 +256,7 @@ static void measure_speed(struct ica_describer *describer, const struct image_se
     printf("one cluster of 1,000 images: %.2f ms\n", best_ms);
 }
 
-static bool measure_set(struct ica_describer *describer, const struct key *key, const char *folder,
+static bool measure_set(const struct ica_name_tree *tree, const struct key *key, const char *folder,
                         const char *name, const struct options *options, size_t totals[N_VERDICTS])
 {
     struct image_set set = {0};
@@ -268,12 +269,12 @@ static bool measure_set(struct ica_describer *describer, const struct key *key, 
             n++;
         }
         if (n >= options->size) {
-            measure_class(describer, key, &set, name, first, n, options, &state, totals);
+            measure_class(tree, key, &set, name, first, n, options, &state, totals);
         }
         first += n;
     }
     if (ok) {
-        measure_speed(describer, &set);
+        measure_speed(tree, &set);
     }
     clear_set(&set);
     return ok;
@@ -302,7 +303,7 @@ int main(int argc, char **argv)
     struct options options = {.size = 6, .groups = 10, .seed = 1};
     static struct key key;
     size_t totals[N_VERDICTS] = {0};
-    struct ica_describer *describer = NULL;
+    const struct ica_name_tree *tree = NULL;
     struct ica_error err = {0};
     if (argc < 4 || !read_key(&key, argv[2])) {
         fprintf(stderr, "usage: bench_descriptions EMBEDDINGS KEY SET... [--size N] [--groups N] "
@@ -313,7 +314,7 @@ int main(int argc, char **argv)
     struct ica_vocabulary_source *vocabulary = NULL;
     if (ica_precomputed_vectors_open(&embeddings, ICA_DATA_DIR "/concepts", &err) ||
         ica_vocabulary_tables_open(&vocabulary, ICA_DATA_DIR "/concepts", embeddings, &err) ||
-        ica_concepts_describer_open(&describer, ICA_DATA_DIR "/concepts", vocabulary, &err)) {
+        ica_vocabulary_get_name_tree(vocabulary, &tree, &err)) {
         fprintf(stderr, "%s\n", err.text);
         return 1;
     }
@@ -325,7 +326,7 @@ int main(int argc, char **argv)
             ok = parse_option(&options, argv[i - 1], argv[i]);
             i--;
         } else {
-            ok = measure_set(describer, &key, argv[1], argv[i], &options, totals);
+            ok = measure_set(tree, &key, argv[1], argv[i], &options, totals);
         }
     }
     size_t n = totals[RIGHT] + totals[PARENT] + totals[VAGUE] + totals[WRONG];
@@ -333,7 +334,6 @@ int main(int argc, char **argv)
         printf("%s %.1f %%  ", verdict_texts[v], 100.0 * (double)totals[v] / (double)n);
     }
     printf("of %zu groups\n", n);
-    ica_describer_destroy(describer);
     ica_vocabulary_source_destroy(vocabulary);
     ica_vector_cache_destroy(embeddings);
     return ok ? 0 : 1;

@@ -20,6 +20,11 @@
 #include "ports/video_reader.h"
 #include "ports/vocabulary.h"
 
+#define ICA_MAX_DESCRIBERS 2
+
+struct ica_phrase_vectors;
+struct ica_taxonomy;
+
 /* All are borrowed and thread-safe. */
 struct ica_engine {
     struct ica_decoder *decoder;
@@ -30,11 +35,15 @@ struct ica_engine {
     struct ica_executor *executor;
     struct ica_clock *clock;
     const struct ica_encoder *encoder;
-    /* NULL-terminated. The first needs no pixels, and is the fallback for the others. */
-    struct ica_describer *const *describers;
+    struct ica_describer *describers[ICA_MAX_DESCRIBERS]; /* any may be NULL */
+    const struct ica_taxonomy *taxonomy;                  /* for tags; NULL: images get none */
+    /* What models with a text encoder compare images with: the user's phrases if there are any,
+     * else the default model's classes. NULL: there are none, or no such model. */
+    struct ica_phrase_vectors *phrases;
+    struct ica_phrase_vectors *class_names;
     /* Classifies images for models without classes; NULL: they are described by their colours. */
     struct ica_embedder *classifier;
-    struct ica_description_cache *descriptions; /* NULL: no caching */
+    struct ica_description_cache *descriptions; /* the describers', for metrics; or NULL */
     struct ica_concept_store *own_concepts;   /* the user's few-shot concepts; NULL: unsupported */
     struct ica_feature_cache *features;       /* NULL: no caching */
     struct ica_vocabulary_source *vocabulary; /* NULL: none */

@@ -104,7 +104,7 @@ int icai_run_add_features(struct icai_run *run, const char *name,
 size_t icai_run_siglip_budget(const struct icai_run *run)
 {
     struct ica_grouping_options options = run->settings.base.grouping;
-    struct ica_describer *describer = NULL;
+    struct ica_describer_choice describer = {0};
     if (!ica_engine_has_siglip(&run->engine) ||
         ica_model_is_called(&run->engine.embedder->model, ICA_SIGLIP_MODEL) ||
         ica_engine_settle_options(&run->engine, &options, &describer, NULL) ||

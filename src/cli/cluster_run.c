@@ -10,7 +10,7 @@ enum ica_status ica_cluster_run_open(struct ica_run **out, const struct ica_engi
                                      struct ica_file_source *files,
                                      const struct ica_monitor *monitor, struct ica_error *err)
 {
-    struct ica_describer *found;
+    struct ica_describer_choice found;
     const struct ica_run_options options = {
         .miniature_pixels =
             settings->grouping.clustering.duplicate_threshold > 0 ? ICA_MINIATURE_PIXELS : 0,
@@ -24,7 +24,7 @@ enum ica_status ica_cluster_run_open(struct ica_run **out, const struct ica_engi
     };
     enum ica_status status = ica_engine_find_describer(engine, &engine->embedder->model,
                                                        settings->grouping.describer, &found, err);
-    if (!status && *settings->phrases && !(found && found->ops->reads_words)) {
+    if (!status && *settings->phrases && found.kind != ICA_DESCRIBER_ZERO_SHOT) {
         status = ica_error_set(err, ICA_EINVALID,
                                "--phrases uses the zero-shot describer, which needs a model with a "
                                "text encoder. Choose one with --model.");

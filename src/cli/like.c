@@ -279,7 +279,7 @@ static enum ica_status save(const char *path, const struct ica_learnt_classes *c
 enum ica_status ica_like_open(struct ica_like *self, const struct ica_engine *engine,
                               struct ica_settings *settings, struct ica_error *err)
 {
-    struct ica_describer *describer = NULL;
+    struct ica_describer_choice describer = {0};
     self->engine = engine;
     self->settings = *settings;
     ica_buffer_init(&self->warnings, ICA_MAX_LIKE_WARNING_BYTES);

@@ -11,10 +11,6 @@
 #define ICA_STAGE_MAPPING    "mapping"    /* done: steps of a map (map/map.h) */
 #define ICA_STAGE_GALLERY    "gallery"    /* done: pictures */
 
-/* Internal: a describer encodes its phrases. Callers of a run see "describing" with these counts.
- */
-#define ICA_STAGE_PHRASES "phrases" /* done: phrases */
-
 /* The command line shows these parts of "embedding" and "clustering" on their own. */
 #define ICA_STAGE_SIGLIP     "SigLIP"     /* done: images that were not cached */
 #define ICA_STAGE_VOCABULARY "vocabulary" /* done: names that were not cached */

@@ -19,11 +19,11 @@ struct ica_description_cache;
 struct ica_description_cache_ops {
     /* Copy the entry for `key` to `out`; false on a miss. */
     bool (*find)(struct ica_description_cache *self, const struct ica_description_key *key,
-                 struct ica_description *out);
+                 struct ica_group_caption *out);
 
     /* Store `description` under `key`. May evict other entries. */
     void (*keep)(struct ica_description_cache *self, const struct ica_description_key *key,
-                 const struct ica_description *description);
+                 const struct ica_group_caption *description);
 
     /* Releases everything, `self` included. */
     void (*destroy)(struct ica_description_cache *self);
@@ -36,14 +36,14 @@ struct ica_description_cache {
 
 static inline bool ica_description_cache_find(struct ica_description_cache *self,
                                               const struct ica_description_key *key,
-                                              struct ica_description *out)
+                                              struct ica_group_caption *out)
 {
     return ica_cache_count(&self->counts, self->ops->find(self, key, out));
 }
 
 static inline void ica_description_cache_keep(struct ica_description_cache *self,
                                               const struct ica_description_key *key,
-                                              const struct ica_description *description)
+                                              const struct ica_group_caption *description)
 {
     self->ops->keep(self, key, description);
 }

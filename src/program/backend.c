@@ -37,7 +37,7 @@ static enum ica_status open_parts(struct ica_backend *backend, bool has_collecti
     struct program *parts = &backend->parts;
     const struct ica_settings *settings = &backend->settings;
     struct ica_engine *engine = &backend->engine;
-    struct ica_describer *describer;
+    struct ica_describer_choice describer;
     enum ica_status status = ica_program_open_engine(&parts->base, settings, engine, err);
     if (!status) { /* before jobs begin to embed with a model that cannot be served */
         status = ica_engine_find_describer(engine, &engine->embedder->model,

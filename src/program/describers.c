@@ -4,13 +4,14 @@
 
 #include "adapters/codecs/jpeg/jpeg_codec.h"
 #include "adapters/describers/concepts/concept_tables.h"
-#include "adapters/describers/concepts/concepts_describer.h"
 #include "adapters/describers/concepts/vocabulary_tables.h"
 #include "adapters/describers/openai/openai_describer.h"
 #include "adapters/stores/concept_file/concept_file.h"
 #include "adapters/stores/vector_files/precomputed_vectors.h"
 #include "adapters/system/system_clock/system_clock.h"
-#include "application/describing/describers.h"
+#include "application/describing/cached_descriptions.h"
+#include "application/describing/caption_describer.h"
+#include "application/describing/phrase_vectors.h"
 #include "base/text_file.h"
 #include "cli/secret.h"
 #include "program/program.h"
@@ -69,27 +70,6 @@ static enum ica_status open_openai(struct ica_describer **out, const struct ica_
     return status;
 }
 
-/* Where the next describer is to be put. */
-static struct ica_describer **next_describer(struct program *program)
-{
-    struct ica_describer **place = program->describers;
-    while (*place) {
-        place++;
-    }
-    return place;
-}
-
-/* Where a captioning model is installed there is a describer that uses it. */
-static enum ica_status open_captions(struct program *program, const struct ica_settings *settings,
-                                     size_t n_threads, struct ica_error *err)
-{
-    enum ica_status status = ica_program_open_captioner(program, settings, n_threads, err);
-    if (!status && program->captioner) {
-        status = ica_caption_describer_open(next_describer(program), program->captioner, err);
-    }
-    return status;
-}
-
 enum ica_status ica_program_open_vocabulary(struct program *program,
                                             const struct ica_settings *settings,
                                             struct ica_error *err)
@@ -104,7 +84,6 @@ enum ica_status ica_program_open_vocabulary(struct program *program,
                                                program->word_vectors, err);
 }
 
-/* Concepts come first: they need no pictures. */
 enum ica_status ica_program_open_describers(struct program *program,
                                             const struct ica_settings *settings, size_t n_threads,
                                             struct ica_error *err)
@@ -115,14 +94,20 @@ enum ica_status ica_program_open_describers(struct program *program,
         status = ica_program_open_vocabulary(program, settings, err);
     }
     if (!status) {
-        status = ica_concepts_describer_open(&program->describers[0], concepts, program->vocabulary,
-                                             err);
+        status = ica_concept_tables_read(&program->taxonomy, concepts, err);
     }
     if (!status) {
-        status = open_captions(program, settings, n_threads, err);
+        status = ica_program_open_captioner(program, settings, n_threads, err);
+    }
+    size_t n = 0;
+    if (!status && program->captioner) {
+        status = ica_caption_describer_open(&program->describers[n++], program->captioner, err);
     }
     if (!status && *settings->openai_url) {
-        status = open_openai(next_describer(program), settings, err);
+        status = open_openai(&program->describers[n++], settings, err);
+    }
+    for (size_t i = 0; i < n && program->descriptions && !status; i++) {
+        status = ica_describer_add_cache(&program->describers[i], program->descriptions, err);
     }
     return status;
 }
@@ -140,7 +125,7 @@ static enum ica_status read_phrases(const char *path, struct ica_phrases *phrase
     return status ? ica_error_prefix(err, status, "--phrases %s: ", path) : ICA_OK;
 }
 
-/* Where a model reads words there is a describer that uses them. */
+/* What a model with a text encoder compares images with. */
 enum ica_status ica_program_open_zero_shot(struct program *program,
                                            const struct ica_settings *settings,
                                            struct ica_error *err)
@@ -162,30 +147,19 @@ enum ica_status ica_program_open_zero_shot(struct program *program,
     if (!status) {
         status = ica_class_names_read(concepts, &program->class_names, err);
     }
-
-    const struct ica_zero_shot_config config = {
-        .models = program->models,
-        .concepts = program->describers[0],
-        .classes = &program->class_names,
-        .phrases = &program->phrases,
-        .vocabulary = program->vocabulary,
-        .precomputed = program->word_vectors,
-        .cache = program->cache,
-        .parallel = &program->executor->parallel,
-    };
-    return status ? status : ica_zero_shot_describer_open(next_describer(program), &config, err);
+    if (!status) {
+        status = ica_phrase_vectors_open(&program->class_vectors, &program->class_names, err);
+    }
+    if (!status && program->phrases.n > 0) {
+        status = ica_phrase_vectors_open(&program->phrase_vectors, &program->phrases, err);
+    }
+    return status;
 }
 
 enum ica_status ica_program_open_cascade(struct program *program, struct ica_error *err)
 {
     struct ica_embedder *siglip = ica_model_set_embedder(program->models, ICA_SIGLIP_MODEL);
-    if (!siglip) {
-        return ICA_OK;
-    }
-    enum ica_status status = ica_second_embedder_open(&program->siglip, siglip, err);
-    return status
-               ? status
-               : ica_cascade_describer_open(next_describer(program), program->describers[0], err);
+    return siglip ? ica_second_embedder_open(&program->siglip, siglip, err) : ICA_OK;
 }
 
 enum ica_status ica_program_open_concepts(struct ica_program *self,

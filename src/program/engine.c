@@ -1,5 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* The engine of the use cases: every port with the adapter that serves it. */
+#include <string.h>
+
 #include "adapters/codecs/jpeg/jpeg_codec.h"
 #include "adapters/decoding/ffmpeg/ffmpeg_reader.h"
 #include "adapters/metadata/xmp/xmp_sidecar.h"
@@ -7,6 +9,7 @@
 #include "adapters/stores/description_memory/description_memory.h"
 #include "adapters/system/system_clock/system_clock.h"
 #include "adapters/system/threads/thread_executor.h"
+#include "application/describing/phrase_vectors.h"
 #include "ports/colour.h"
 #include "program/program.h"
 
@@ -42,7 +45,6 @@ static struct ica_engine engine_of(struct program *program)
         .executor = program->executor,
         .clock = &ica_system_clock,
         .encoder = &ica_jpeg_encoder,
-        .describers = program->describers,
         .descriptions = program->descriptions,
         .own_concepts = program->own_concepts,
         .features = program->features,
@@ -94,6 +96,10 @@ enum ica_status ica_program_open_engine(struct ica_program *self,
     }
     if (!status) {
         *out = engine_of(program);
+        memcpy(out->describers, program->describers, sizeof out->describers);
+        out->taxonomy = &program->taxonomy;
+        out->class_names = program->class_vectors;
+        out->phrases = program->phrase_vectors;
         out->classifier = find_classifier(program->models);
         out->text_vectors = program->word_vectors;
         out->name_cache = program->cache;
@@ -136,7 +142,7 @@ void ica_program_close_engine(struct program *program)
     ica_model_store_destroy(program->store);
     ica_concept_store_destroy(program->own_concepts);
     ica_description_cache_destroy(program->descriptions);
-    for (size_t i = 0; program->describers[i]; i++) {
+    for (size_t i = 0; i < ICA_MAX_DESCRIBERS; i++) {
         ica_describer_destroy(program->describers[i]);
     }
     ica_captioner_destroy(program->captioner);
@@ -152,6 +158,9 @@ void ica_program_close_engine(struct program *program)
     ica_vocabulary_source_destroy(program->vocabulary);
     ica_vector_cache_destroy(program->word_vectors);
     ica_feature_cache_destroy(program->cache);
+    ica_taxonomy_clear(&program->taxonomy);
+    ica_phrase_vectors_close(program->phrase_vectors);
+    ica_phrase_vectors_close(program->class_vectors);
     ica_phrases_clear(&program->phrases);
     ica_phrases_clear(&program->class_names);
     ica_decoder_destroy(program->decoder);

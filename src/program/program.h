@@ -22,8 +22,6 @@
 #include "program/paths.h"
 #include "support/sql/pool.h"
 
-#define ICA_MAX_DESCRIBERS 5
-
 /* Everything that was opened; NULL or empty until then. */
 struct program {
     struct ica_program base;
@@ -45,13 +43,16 @@ struct program {
     struct ica_captioner *captioner; /* NULL unless its model is installed */
     struct ica_phrases class_names;
     struct ica_phrases phrases; /* the user's vocabulary (--phrases) */
+    struct ica_phrase_vectors *class_vectors;
+    struct ica_phrase_vectors *phrase_vectors;
+    struct ica_taxonomy taxonomy;
     struct ica_vector_cache *word_vectors;
     struct ica_vocabulary_source *vocabulary;
-    struct ica_second_embedder *siglip;                       /* NULL unless it is installed */
-    struct ica_feature_cache *cache;                          /* may be NULL */
-    struct ica_feature_cache *features;                       /* the same, unless --no-cache */
-    struct ica_describer *describers[ICA_MAX_DESCRIBERS + 1]; /* NULL after the last */
-    struct ica_analyser *analysers[ICA_MAX_ANALYSERS + 1];    /* NULL after the last */
+    struct ica_second_embedder *siglip;                    /* NULL unless it is installed */
+    struct ica_feature_cache *cache;                       /* may be NULL */
+    struct ica_feature_cache *features;                    /* the same, unless --no-cache */
+    struct ica_describer *describers[ICA_MAX_DESCRIBERS];  /* any may be NULL */
+    struct ica_analyser *analysers[ICA_MAX_ANALYSERS + 1]; /* NULL after the last */
     struct ica_image_index *index;
     struct ica_image_folder *library_folder;
     struct ica_library *library;          /* the server's indexed folder, or NULL */

@@ -84,7 +84,7 @@ ica_tests(capi image_cluster_ai)
 add_library(ica_test_served STATIC support/http/served.c)
 target_link_libraries(ica_test_served PRIVATE ica_options
   PUBLIC ica_test_support ica_http ica_adapter_system_clock ica_adapter_sqlite)
-ica_tests(http ica_test_served)
+ica_tests(http ica_test_served ica_adapter_concepts ica_adapter_vector_files)
 
 # This test replaces ports inside the C API's engine, which the shared library hides.
 set(capi_sources capi.c engine.c result.c run.c)

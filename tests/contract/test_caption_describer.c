@@ -5,7 +5,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "application/describing/describers.h"
+#include "application/describing/caption_describer.h"
 #include "domain/stages.h"
 #include "support/test_monitor.h"
 
@@ -78,7 +78,7 @@ struct answer {
     size_t members[N];
     struct ica_clustering clustering;
     struct ica_describe_request request;
-    struct ica_description out[4];
+    struct ica_group_caption out[4];
 };
 
 static int set_up(void **state)
@@ -153,11 +153,11 @@ static void check_asked(const struct answer *answer, const size_t *rows, size_t 
 static void test_central_members_speak(void **state)
 {
     struct answer *answer = *state;
-    assert_true(answer->describer->ops->looks_at_pictures);
     assert_int_equal(describe(answer, NULL, NULL), ICA_OK);
     CHECK_ASKED(answer, 2, 0, 4, 6, 5, 8, 10, 9, 11);
     assert_string_equal(answer->reader.batches, "4 4 1 ");
     assert_string_equal(answer->out[0].text, "shoes");
+    assert_true(answer->out[0].is_guess);
     assert_float_equal((float)answer->out[2].score, 1.0f, 1e-6f);
 }
 
@@ -188,19 +188,12 @@ static void test_shared_phrase_of_central_members(void **state)
     assert_string_equal(answer->out[3].text, "a bus");
 }
 
-static void test_joined_as_the_proof_of_concept(void **state)
+static void test_another_language_is_refused_at_once(void **state)
 {
     struct answer *answer = *state;
-    size_t alike[] = {0, 1};
-    struct ica_duplicate_set set = {.members = alike, .n_members = 2};
-    answer->clustering.near_duplicates = (struct ica_near_duplicates){.n_sets = 1, .sets = &set};
-    answer->request.joined_captions = true;
-    assert_int_equal(describe(answer, NULL, NULL), ICA_OK);
-    CHECK_ASKED(answer, 0, 1, 2, 5, 6, 7, 9, 10, 11);
-    assert_string_equal(answer->out[0].text, "a red shoe on a table / row 1 / a red shoe");
-    assert_string_equal(answer->out[1].text, "there is a dog / a cat / row 7");
-    assert_string_equal(answer->out[2].text, "a hat / a hat");
-    assert_string_equal(answer->out[3].text, "a bus");
+    answer->request.language = ICA_LANGUAGE_PT;
+    assert_int_equal(describe(answer, NULL, NULL), ICA_EUNAVAILABLE);
+    assert_int_equal(answer->album.n_asked, 0);
 }
 
 static void test_pictures_that_are_gone(void **state)
@@ -315,7 +308,7 @@ int main(void)
         TEST(test_central_members_speak),
         TEST(test_near_duplicates_are_looked_at_once),
         TEST(test_shared_phrase_of_central_members),
-        TEST(test_joined_as_the_proof_of_concept),
+        TEST(test_another_language_is_refused_at_once),
         TEST(test_pictures_that_are_gone),
         TEST(test_an_outage_is_not_a_missing_picture),
         TEST(test_no_picture_at_all),

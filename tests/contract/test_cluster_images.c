@@ -16,8 +16,6 @@
 
 #define SIDE 8
 
-static struct ica_describer *const no_describers[] = {NULL};
-
 struct fixture {
     struct ica_engine engine;
     struct ica_run_options options;
@@ -31,7 +29,6 @@ static int set_up(void **state, struct ica_executor *executor)
     assert_non_null(f);
     f->engine.executor = executor;
     f->engine.clock = &ica_system_clock;
-    f->engine.describers = no_describers;
     assert_int_equal(ica_memory_decoder_open(&f->engine.decoder, NULL), ICA_OK);
     assert_int_equal(ica_memory_embedder_open(&f->engine.embedder, SIDE, NULL), ICA_OK);
     f->options = (struct ica_run_options){.max_images = ICA_MAX_IMAGES};
@@ -194,7 +191,7 @@ static void test_limits_and_names_are_checked(void **state)
     struct fixture *f = *state;
     struct ica_run *run;
     struct ica_result result = {0};
-    struct ica_describer *describer;
+    struct ica_describer_choice describer;
     f->grouping.describer = "nobody";
     assert_int_equal(ica_engine_find_describer(&f->engine, &f->engine.embedder->model, "nobody",
                                                &describer, &f->err),
@@ -211,15 +208,14 @@ static void test_limits_and_names_are_checked(void **state)
 
 static void test_the_effort_is_normal_if_a_run_may_time_out(void **state)
 {
-    static const struct ica_describer_ops ops = {.name = "slow", .looks_at_pictures = true};
+    static const struct ica_describer_ops ops = {.name = "slow"};
     const struct fixture *f = *state;
     struct ica_describer slow = {&ops};
-    struct ica_describer *describers[] = {&slow, NULL};
     struct ica_engine engine = f->engine;
-    engine.describers = describers;
+    engine.describers[0] = &slow;
     for (int may_time_out = 0; may_time_out < 2; may_time_out++) {
         struct ica_grouping_options options = {.describer = "slow", .effort = ICA_EFFORT_AUTO};
-        struct ica_describer *chosen;
+        struct ica_describer_choice chosen;
         engine.may_time_out = may_time_out;
         assert_int_equal(ica_engine_settle_options(&engine, &options, &chosen, NULL), ICA_OK);
         assert_int_equal(options.effort, may_time_out ? ICA_EFFORT_NORMAL : ICA_EFFORT_AMPLE);

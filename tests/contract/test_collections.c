@@ -27,8 +27,6 @@
 #define SIDE     8
 #define MAX_FILE 1024
 
-static struct ica_describer *const no_describers[] = {NULL};
-
 struct fixture {
     char folder[64];
     char photos[80];
@@ -74,7 +72,6 @@ static int set_up(void **state)
     (void)snprintf(f->photos, sizeof f->photos, "%s/photos", f->folder);
     assert_int_equal(mkdir(f->photos, 0700), 0);
     f->engine.clock = &ica_system_clock;
-    f->engine.describers = no_describers;
     f->engine.encoder = &ica_jpeg_encoder;
     assert_int_equal(ica_serial_executor_open(&f->engine.executor, NULL), ICA_OK);
     assert_int_equal(ica_memory_decoder_open(&f->engine.decoder, NULL), ICA_OK);

@@ -12,7 +12,6 @@
 #include "adapters/system/folder/walked_folder.h"
 #include "adapters/system/threads/thread_executor.h"
 #include "application/collections/update/collection_update.h"
-#include "application/describing/describers.h"
 #include "application/runs/embedded_images.h"
 #include "capi/capi.h"
 #include "support/http/served.h"
@@ -68,13 +67,6 @@ static int open_engine(void **state)
                                     .crop = {.short_side = 2, .size = 2},
                                     .metric = &program->metric}};
     memcpy(siglip.model.weights_sha256, program->metric.weights_sha256, ICA_SHA256_TEXT_SIZE);
-    struct ica_describer **end = program->describers;
-    while (*end) {
-        end++;
-    }
-    if (!program->siglip) {
-        assert_int_equal(ica_cascade_describer_open(end, program->describers[0], NULL), ICA_OK);
-    }
     assert_int_equal(ica_memory_decoder_open(&memory_decoder, NULL), ICA_OK);
     engine->ports.decoder = &decoder;
     engine->ports.features = NULL;

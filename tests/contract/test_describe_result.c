@@ -1,50 +1,16 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* The texts of a hierarchy: each level is described as a whole, the nearest to the chosen one
- * first, and each node keeps its first text. */
+ * first, and each node keeps its first text. A describer is asked about the chosen level. */
 #include "support/cmocka_all.h"
 
 #include <stdio.h>
 #include <string.h>
 
 #include "application/describing/describe_result.h"
+#include "support/shipped_vocabulary.h"
 
-#define N 6
-
-/* A describer that notes how many clusters it is given, and writes that number and the rows of the
- * cluster into each text. */
-struct scribe {
-    struct ica_describer base;
-    char calls[32];
-    enum ica_status status; /* to return from the second call on */
-};
-
-static enum ica_status describe(struct ica_describer *self,
-                                const struct ica_describe_request *request,
-                                const struct ica_monitor *monitor, struct ica_description *out,
-                                struct ica_error *err)
-{
-    struct scribe *scribe = (struct scribe *)self;
-    size_t n = request->clustering->n_clusters;
-    size_t used = strlen(scribe->calls);
-    (void)snprintf(scribe->calls + used, sizeof scribe->calls - used, "%zu ", n);
-    if (used > 0 && scribe->status) {
-        return ica_error_set(err, scribe->status, "Asked to fail.");
-    }
-    assert_true(ica_monitor_step(monitor, "describing", n, n));
-    for (size_t c = 0; c < n; c++) {
-        const struct ica_cluster *cluster = &request->clustering->clusters[c];
-        assert_int_equal(cluster->medoid, cluster->members[0]);
-        assert_int_equal(out[c].n_evidence, 0);
-        used = (size_t)snprintf(out[c].text, sizeof out[c].text, "%zu:", n);
-        for (size_t m = 0; m < cluster->n_members; m++) {
-            used += (size_t)snprintf(out[c].text + used, sizeof out[c].text - used, "%zu",
-                                     cluster->members[m]);
-        }
-    }
-    return ICA_OK;
-}
-
-static const struct ica_describer_ops ops = {.name = "scribe", .describe = describe};
+#define N         6
+#define N_CLASSES 1000
 
 /* Six rows: 0 1 | 2 | 3 4 | 5 at the chosen level of four clusters. Merges: 6 = 0 1, 7 = 3 4,
  * 8 = 6 2, 9 = 7 5, 10 = all. */
@@ -100,207 +66,151 @@ static void release(struct ica_result *result)
     ica_result_clear(result);
 }
 
-static const struct ica_run_features no_features;
+/* The rows show two corgis, a pug, two hammers and a trench coat. */
+static struct ica_describe_means means_for(const struct ica_result *result)
+{
+    static const size_t classes[N] = {263, 263, 254, 587, 587, 869};
+    static float probabilities[N * N_CLASSES];
+    static const struct ica_features features = {
+        .n = N, .n_classes = N_CLASSES, .probabilities = probabilities};
+    static const struct ica_colour_shares colours[N];
+    for (size_t row = 0; row < N; row++) {
+        probabilities[row * N_CLASSES + classes[row]] = 1;
+    }
+    return (struct ica_describe_means){
+        .naming = {&features, colours, &result->clustering, .scored.tree = tree}};
+}
 
 static void test_each_node_has_the_text_of_the_nearest_level(void **state)
 {
     (void)state;
     struct ica_result result;
-    struct scribe scribe = {.base = {.ops = &ops}};
-    const struct ica_describe_means means = {.describer = &scribe.base};
     fill(&result);
-    assert_int_equal(ica_describe_result(&means, &no_features, NULL, &result, NULL), ICA_OK);
-    /* Level 5 brings no node that level 4 has not. */
-    assert_string_equal(scribe.calls, "4 2 1 ");
-    assert_string_equal(result.describer, "scribe");
-    static const char *const texts[] = {"4:01", "4:34", "2:012", "2:345", "1:012345"};
-    for (size_t i = 0; i < 5; i++) {
-        assert_string_equal(result.node_descriptions[i].text, texts[i]);
-    }
-    assert_string_equal(result.descriptions[2].text, "4:2");
+    const struct ica_describe_means means = means_for(&result);
+    assert_int_equal(ica_describe_result(&means, NULL, &result, NULL), ICA_OK);
+    assert_string_equal(result.descriptions[1].text, "hammers");
+    assert_string_equal(result.node_descriptions[0].text, result.descriptions[0].text);
+    assert_string_equal(result.node_descriptions[1].text, "hammers");
+    assert_string_equal(result.node_descriptions[2].text, "dogs");
+    assert_string_equal(result.node_descriptions[3].text, "hammers and trench coats");
     release(&result);
 }
 
-/* Remembers that the steps never fall and end with the total. */
+static void test_without_a_tree_the_texts_stay_empty(void **state)
+{
+    (void)state;
+    struct ica_result result;
+    fill(&result);
+    assert_int_equal(ica_describe_result(&(struct ica_describe_means){0}, NULL, &result, NULL),
+                     ICA_OK);
+    assert_string_equal(result.descriptions[0].text, "");
+    assert_string_equal(result.node_descriptions[4].text, "");
+    release(&result);
+}
+
+/* Describes the first cluster, says why not the second, and is silent on the others. */
+struct onlooker {
+    struct ica_describer base;
+    enum ica_status status;
+    size_t n_calls;
+};
+
+static enum ica_status look(struct ica_describer *self, const struct ica_describe_request *request,
+                            const struct ica_monitor *monitor, struct ica_group_caption *out,
+                            struct ica_error *err)
+{
+    struct onlooker *onlooker = (struct onlooker *)self;
+    size_t n = request->clustering->n_clusters;
+    onlooker->n_calls++;
+    assert_true(ica_monitor_step(monitor, "describing", n, n));
+    (void)snprintf(out[0].text, sizeof out[0].text, "a photo of puppies");
+    (void)snprintf(out[1].note, sizeof out[1].note, "The picture is gone.");
+    return onlooker->status ? ica_error_set(err, onlooker->status, "No such server.") : ICA_OK;
+}
+
+static enum ica_status describe_with(struct onlooker *onlooker, const struct ica_monitor *monitor,
+                                     struct ica_result *result)
+{
+    static const struct ica_describer_ops ops = {.name = "onlooker", .describe = look};
+    fill(result);
+    struct ica_describe_means means = means_for(result);
+    onlooker->base.ops = &ops;
+    means.describer = &onlooker->base;
+    return ica_describe_result(&means, monitor, result, NULL);
+}
+
+static void test_the_vocabulary_names_what_a_describer_cannot(void **state)
+{
+    (void)state;
+    struct ica_result result;
+    struct onlooker onlooker = {0};
+    assert_int_equal(describe_with(&onlooker, NULL, &result), ICA_OK);
+    assert_string_equal(result.descriptions[0].text, "a photo of puppies");
+    assert_string_equal(result.descriptions[0].note, "");
+    assert_string_equal(result.descriptions[1].text, "hammers");
+    assert_string_equal(result.descriptions[1].note, "The picture is gone.");
+    assert_int_equal(onlooker.n_calls, 1);
+    assert_string_equal(result.node_descriptions[0].text, "a photo of puppies");
+    assert_string_equal(result.node_descriptions[2].text, "dogs");
+    release(&result);
+}
+
+static void test_the_vocabulary_names_all_when_a_describer_fails(void **state)
+{
+    (void)state;
+    struct ica_result result;
+    struct onlooker onlooker = {.status = ICA_EUNAVAILABLE};
+    assert_int_equal(describe_with(&onlooker, NULL, &result), ICA_OK);
+    for (size_t i = 0; i < 4; i++) {
+        assert_string_equal(result.descriptions[i].note, "No such server.");
+    }
+    assert_string_not_equal(result.descriptions[0].text, "a photo of puppies");
+    assert_string_equal(result.descriptions[1].text, "hammers");
+    release(&result);
+    onlooker.status = ICA_ECANCELLED;
+    assert_int_equal(describe_with(&onlooker, NULL, &result), ICA_ECANCELLED);
+    release(&result);
+}
+
+/* Checks that the steps never fall, and cancels after some. */
 struct watch {
-    struct ica_monitor monitor;
     size_t done;
-    size_t total;
+    size_t n_left;
 };
 
 static bool step(void *context, const char *stage, size_t done, size_t total)
 {
     struct watch *watch = context;
     assert_string_equal(stage, "describing");
-    assert_true(done >= watch->done && done <= total);
+    assert_int_equal(total, 4);
+    assert_in_range(done, watch->done, total);
     watch->done = done;
-    watch->total = total;
-    return true;
+    return watch->n_left-- > 0;
 }
 
-static void test_progress_is_of_all_levels(void **state)
+static void test_progress_is_of_the_chosen_level_and_the_others_can_be_cancelled(void **state)
 {
     (void)state;
     struct ica_result result;
-    struct scribe scribe = {.base = {.ops = &ops}};
-    const struct ica_describe_means means = {.describer = &scribe.base};
-    struct watch watch = {.monitor = {.step = step, .context = &watch}};
-    fill(&result);
-    assert_int_equal(ica_describe_result(&means, &no_features, &watch.monitor, &result, NULL),
-                     ICA_OK);
-    assert_int_equal(watch.total, 1 + 2 + 4 + 5);
+    struct onlooker onlooker = {0};
+    struct watch watch = {.n_left = SIZE_MAX};
+    const struct ica_monitor monitor = {.step = step, .context = &watch};
+    assert_int_equal(describe_with(&onlooker, &monitor, &result), ICA_OK);
+    assert_int_equal(watch.done, 4);
     release(&result);
-}
-
-static void test_failures_and_no_describer(void **state)
-{
-    (void)state;
-    struct ica_result result;
-    struct ica_error err = {0};
-    struct scribe scribe = {.base = {.ops = &ops}, .status = ICA_ECANCELLED};
-    const struct ica_describe_means means = {.describer = &scribe.base};
-    const struct ica_describe_means nobody = {0};
-    fill(&result);
-    assert_int_equal(ica_describe_result(&means, &no_features, NULL, &result, &err),
-                     ICA_ECANCELLED);
-    assert_string_equal(scribe.calls, "4 2 ");
-    release(&result);
-    fill(&result);
-    assert_int_equal(ica_describe_result(&nobody, &no_features, NULL, &result, &err), ICA_OK);
-    assert_string_equal(result.describer, "none");
-    assert_string_equal(result.node_descriptions[4].text, "");
-    release(&result);
-}
-
-/* Looks at pictures; describes the first cluster, says why not the second, and is silent on the
- * others. */
-static enum ica_status look(struct ica_describer *self, const struct ica_describe_request *request,
-                            const struct ica_monitor *monitor, struct ica_description *out,
-                            struct ica_error *err)
-{
-    const struct scribe *scribe = (const struct scribe *)self;
-    (void)request;
-    (void)monitor;
-    (void)snprintf(out[0].text, sizeof out[0].text, "a photo of shoes");
-    (void)snprintf(out[1].note, sizeof out[1].note, "The picture is gone.");
-    return scribe->status ? ica_error_set(err, scribe->status, "No such server.") : ICA_OK;
-}
-
-static const struct ica_describer_ops onlooker_ops = {
-    .name = "onlooker", .looks_at_pictures = true, .describe = look};
-
-static void test_others_describe_what_an_onlooker_cannot(void **state)
-{
-    (void)state;
-    struct ica_result result;
-    struct scribe onlooker = {.base = {.ops = &onlooker_ops}};
-    struct scribe scribe = {.base = {.ops = &ops}};
-    const struct ica_describe_means means = {
-        .describer = &onlooker.base,
-        .fallback = &scribe.base,
-        .language = ICA_LANGUAGE_PT,
-    };
-    fill(&result);
-    assert_int_equal(ica_describe_result(&means, &no_features, NULL, &result, NULL), ICA_OK);
-    assert_string_equal(result.describer, "onlooker");
-    assert_int_equal(result.language, ICA_LANGUAGE_PT);
-    assert_string_equal(result.descriptions[0].text, "a photo of shoes");
-    assert_string_equal(result.descriptions[0].note, "");
-    assert_string_equal(result.descriptions[1].text, "4:34");
-    assert_string_equal(result.descriptions[1].note, "The picture is gone.");
-    /* The other levels would take too long to look at. */
-    assert_string_equal(scribe.calls, "4 2 1 ");
-    assert_string_equal(result.node_descriptions[0].text, "a photo of shoes");
-    assert_string_equal(result.node_descriptions[4].text, "1:012345");
-    release(&result);
-}
-
-static enum ica_status deny(struct ica_describer *self, const struct ica_describe_request *request,
-                            const struct ica_monitor *monitor, struct ica_description *out,
-                            struct ica_error *err)
-{
-    (void)self;
-    (void)request;
-    (void)monitor;
-    (void)err;
-    assert_string_equal(out[0].text, "a photo of shoes");
-    out[0].text[0] = 0;
-    (void)snprintf(out[0].note, sizeof out[0].note, "There are no shoes.");
-    return ICA_OK;
-}
-
-static void test_progress_with_pictures_is_of_the_chosen_level(void **state)
-{
-    (void)state;
-    struct ica_result result;
-    struct scribe onlooker = {.base = {.ops = &onlooker_ops}};
-    struct scribe scribe = {.base = {.ops = &ops}};
-    const struct ica_describe_means means = {.describer = &onlooker.base, .fallback = &scribe.base};
-    struct watch watch = {.monitor = {.step = step, .context = &watch}};
-    fill(&result);
-    assert_int_equal(ica_describe_result(&means, &no_features, &watch.monitor, &result, NULL),
-                     ICA_OK);
-    assert_int_equal(watch.total, result.clustering.n_clusters);
-    release(&result);
-}
-
-static void test_captions_are_checked(void **state)
-{
-    (void)state;
-    static const struct ica_describer_ops captioner_ops = {
-        .name = "onlooker", .looks_at_pictures = true, .writes_captions = true, .describe = look};
-    static const struct ica_describer_ops checker_ops = {
-        .name = "scribe", .describe = describe, .check = deny};
-    struct ica_result result;
-    struct scribe captioner = {.base = {.ops = &captioner_ops}};
-    struct scribe checker = {.base = {.ops = &checker_ops}};
-    struct ica_describe_means means = {.describer = &captioner.base, .fallback = &checker.base};
-    fill(&result);
-    assert_int_equal(ica_describe_result(&means, &no_features, NULL, &result, NULL), ICA_OK);
-    assert_string_equal(result.descriptions[0].text, "4:01");
-    assert_string_equal(result.descriptions[0].note, "There are no shoes.");
-    release(&result);
-    means.joined_captions = true; /* the proof of concept's are not */
-    fill(&result);
-    assert_int_equal(ica_describe_result(&means, &no_features, NULL, &result, NULL), ICA_OK);
-    assert_string_equal(result.descriptions[0].text, "a photo of shoes");
-    release(&result);
-}
-
-static void test_others_describe_all_when_an_onlooker_fails(void **state)
-{
-    (void)state;
-    struct ica_result result;
-    struct scribe onlooker = {.base = {.ops = &onlooker_ops}, .status = ICA_EUNAVAILABLE};
-    struct scribe scribe = {.base = {.ops = &ops}};
-    const struct ica_describe_means means = {
-        .describer = &onlooker.base,
-        .fallback = &scribe.base,
-    };
-    fill(&result);
-    assert_int_equal(ica_describe_result(&means, &no_features, NULL, &result, NULL), ICA_OK);
-    for (size_t i = 0; i < 4; i++) {
-        assert_string_equal(result.descriptions[i].note, "No such server.");
-    }
-    assert_string_equal(result.descriptions[0].text, "4:01");
-    release(&result);
-    onlooker.status = ICA_ECANCELLED;
-    fill(&result);
-    assert_int_equal(ica_describe_result(&means, &no_features, NULL, &result, NULL),
-                     ICA_ECANCELLED);
+    watch = (struct watch){.n_left = SIZE_MAX - watch.n_left - 1}; /* all but the last step */
+    assert_int_equal(describe_with(&onlooker, &monitor, &result), ICA_ECANCELLED);
     release(&result);
 }
 
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test(test_others_describe_what_an_onlooker_cannot),
-        cmocka_unit_test(test_captions_are_checked),
-        cmocka_unit_test(test_others_describe_all_when_an_onlooker_fails),
         cmocka_unit_test(test_each_node_has_the_text_of_the_nearest_level),
-        cmocka_unit_test(test_progress_is_of_all_levels),
-        cmocka_unit_test(test_progress_with_pictures_is_of_the_chosen_level),
-        cmocka_unit_test(test_failures_and_no_describer),
+        cmocka_unit_test(test_without_a_tree_the_texts_stay_empty),
+        cmocka_unit_test(test_the_vocabulary_names_what_a_describer_cannot),
+        cmocka_unit_test(test_the_vocabulary_names_all_when_a_describer_fails),
+        cmocka_unit_test(test_progress_is_of_the_chosen_level_and_the_others_can_be_cancelled),
     };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return cmocka_run_group_tests(tests, open_shipped_vocabulary, close_shipped_vocabulary);
 }

@@ -1,13 +1,13 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The describer port's promises, kept by every adapter; and the shipped tables of "concepts". */
-#include "ports/describer.h"
+/* What holds for every text from the shipped tables. */
+#include "domain/description/describe_groups.h"
 
 #include <math.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
-#include "adapters/describers/concepts/concepts_describer.h"
+#include "adapters/describers/concepts/concept_tables.h"
 #include "adapters/describers/concepts/vocabulary_tables.h"
 #include "adapters/stores/vector_files/precomputed_vectors.h"
 #include "base/memory.h"
@@ -24,7 +24,7 @@
 struct fixture {
     struct ica_vector_cache *embeddings;
     struct ica_vocabulary_source *vocabulary;
-    struct ica_describer *describer;
+    const struct ica_name_tree *tree;
     float *probabilities;
     struct ica_colour_shares colours[N_ROWS];
     size_t members[N_ROWS];
@@ -61,7 +61,7 @@ static int set_up(void **state)
     fixture->probabilities = ica_array_new((size_t)N_ROWS * N_CLASSES, sizeof(float));
     if (ica_precomputed_vectors_open(&fixture->embeddings, CONCEPTS, &err) ||
         ica_vocabulary_tables_open(&fixture->vocabulary, CONCEPTS, fixture->embeddings, &err) ||
-        ica_concepts_describer_open(&fixture->describer, CONCEPTS, fixture->vocabulary, &err)) {
+        ica_vocabulary_get_name_tree(fixture->vocabulary, &fixture->tree, &err)) {
         print_error("%s\n", err.text);
         return 1;
     }
@@ -72,7 +72,6 @@ static int set_up(void **state)
 static int tear_down(void **state)
 {
     struct fixture *fixture = *state;
-    ica_describer_destroy(fixture->describer);
     ica_vocabulary_source_destroy(fixture->vocabulary);
     ica_vector_cache_destroy(fixture->embeddings);
     free(fixture->probabilities);
@@ -92,14 +91,14 @@ static void describe(struct fixture *fixture, size_t n_clusters)
         .n_clusters = n_clusters,
         .clusters = fixture->clusters,
     };
-    const struct ica_describe_request request = {
+    const struct ica_naming_input input = {
+        .scored.tree = fixture->tree,
         .features = &features,
         .colours = fixture->colours,
         .clustering = &clustering,
         .language = fixture->language,
     };
-    assert_int_equal(ica_describer_describe(fixture->describer, &request, NULL, fixture->out, NULL),
-                     ICA_OK);
+    assert_int_equal(ica_describe_groups(&input, NULL, fixture->out, NULL), ICA_OK);
 }
 
 static void test_texts_are_there_and_differ(void **state)
@@ -172,14 +171,13 @@ static void test_cancellation(void **state)
         .n = N_ROWS, .n_classes = N_CLASSES, .probabilities = fixture->probabilities};
     struct ica_clustering clustering = {
         .n = N_ROWS, .n_clusters = N_CLUSTERS, .clusters = fixture->clusters};
-    const struct ica_describe_request request = {
+    const struct ica_naming_input input = {
+        .scored.tree = fixture->tree,
         .features = &features,
         .colours = fixture->colours,
         .clustering = &clustering,
     };
-    assert_int_equal(
-        ica_describer_describe(fixture->describer, &request, &monitor, fixture->out, NULL),
-        ICA_ECANCELLED);
+    assert_int_equal(ica_describe_groups(&input, &monitor, fixture->out, NULL), ICA_ECANCELLED);
     assert_int_equal(calls, 1);
 }
 
@@ -205,11 +203,10 @@ static void test_languages(void **state)
 static void test_missing_tables(void **state)
 {
     (void)state;
-    struct ica_describer *describer = NULL;
+    struct ica_taxonomy taxonomy = {0};
     struct ica_error err = {0};
-    assert_int_equal(ica_concepts_describer_open(&describer, ICA_DATA_DIR "/nowhere", NULL, &err),
-                     ICA_EMODEL);
-    assert_null(describer);
+    assert_int_equal(ica_concept_tables_read(&taxonomy, ICA_DATA_DIR "/nowhere", &err), ICA_EMODEL);
+    ica_taxonomy_clear(&taxonomy);
     assert_non_null(strstr(err.text, "nowhere/imagenet-concepts.tsv"));
 }
 

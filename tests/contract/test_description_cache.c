@@ -21,7 +21,7 @@ static struct ica_description_key key_of(unsigned number)
 static void keep(struct ica_description_cache *cache, unsigned number)
 {
     const struct ica_description_key key = key_of(number);
-    struct ica_description description = {0};
+    struct ica_group_caption description = {0};
     (void)snprintf(description.text, sizeof description.text, "text %u", number);
     ica_description_cache_keep(cache, &key, &description);
 }
@@ -29,7 +29,7 @@ static void keep(struct ica_description_cache *cache, unsigned number)
 static bool is_kept(struct ica_description_cache *cache, unsigned number)
 {
     const struct ica_description_key key = key_of(number);
-    struct ica_description description;
+    struct ica_group_caption description;
     char text[32];
     (void)snprintf(text, sizeof text, "text %u", number);
     return ica_description_cache_find(cache, &key, &description) &&
@@ -73,7 +73,7 @@ struct counter {
 
 static enum ica_status describe(struct ica_describer *self,
                                 const struct ica_describe_request *request,
-                                const struct ica_monitor *monitor, struct ica_description *out,
+                                const struct ica_monitor *monitor, struct ica_group_caption *out,
                                 struct ica_error *err)
 {
     struct counter *counter = (struct counter *)self;
@@ -88,7 +88,12 @@ static enum ica_status describe(struct ica_describer *self,
     return ICA_OK;
 }
 
-static const struct ica_describer_ops ops = {.name = "counter", .describe = describe};
+static void leave(struct ica_describer *self)
+{
+    (void)self;
+}
+
+static const struct ica_describer_ops ops = {"counter", describe, leave};
 
 /* Describe two clusters of `rows`: the first three and the other `n` - 3. Returns how many of them
  * the describer saw. */
@@ -97,7 +102,7 @@ static size_t ask(struct ica_description_cache *cache, size_t *rows, size_t n,
 {
     static const float embeddings[N * DIM] = {1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12};
     struct counter counter = {.base = {.ops = &ops}};
-    struct ica_description out[2] = {0};
+    struct ica_group_caption out[2] = {0};
     const struct ica_features features = {.n = N, .dim = DIM, .embeddings = embeddings};
     struct ica_cluster clusters[] = {
         {.members = rows, .n_members = 3},
@@ -106,7 +111,11 @@ static size_t ask(struct ica_description_cache *cache, size_t *rows, size_t n,
     const struct ica_clustering clustering = {.n = N, .n_clusters = 2, .clusters = clusters};
     const struct ica_describe_request request = {
         .features = &features, .clustering = &clustering, .language = language};
-    assert_int_equal(ica_describe_cached(cache, &counter.base, &request, NULL, out, NULL), ICA_OK);
+    struct ica_describer *cached = &counter.base;
+    assert_int_equal(ica_describer_add_cache(&cached, cache, NULL), ICA_OK);
+    assert_string_equal(cached->ops->name, "counter");
+    assert_int_equal(ica_describer_describe(cached, &request, NULL, out, NULL), ICA_OK);
+    ica_describer_destroy(cached);
     assert_string_equal(out[0].text, "of 3 images");
     assert_string_equal(n == 4 ? out[1].note : out[1].text, n == 4   ? "of 1 images"
                                                             : n == 5 ? "of 2 images"

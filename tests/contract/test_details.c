@@ -28,7 +28,6 @@ static struct fixture {
     struct ica_tested_members members[MAX_CLUSTERS];
     struct ica_cluster clusters[MAX_CLUSTERS];
     struct ica_named_group groups[MAX_CLUSTERS];
-    struct ica_description captions[MAX_CLUSTERS];
     struct ica_description out[MAX_CLUSTERS];
     size_t n_encoded;
     size_t n_calls;
@@ -126,11 +125,12 @@ static void add_details(void)
 {
     const struct ica_features features = {.n = it.n * SIZE};
     const struct ica_clustering clustering = {.n_clusters = it.n, .clusters = it.clusters};
-    const struct ica_naming_input input = {&features, .clustering = &clustering,
-                                           .scored = {tree, it.scores, .siglip = it.siglip,
-                                                      .phrases.embed = embed,
-                                                      .captions = it.captions}};
-    assert_int_equal(ica_details_add(&input, it.groups, NULL, it.out, NULL), ICA_OK);
+    const struct ica_naming_input input = {
+        &features, .clustering = &clustering,
+        .scored = {tree, it.scores, .siglip = it.siglip, .phrases.embed = embed}};
+    struct ica_naming naming = {.input = &input, .out = it.out, .groups = it.groups};
+    assert_int_equal(ica_naming_tell_apart(&naming, NULL), ICA_OK);
+    ica_scratch_clear(&naming.scratch);
 }
 
 static void test_namesakes_get_what_sets_them_apart(void **state)
@@ -181,19 +181,20 @@ static void test_the_phrases_are_bounded_and_encoded_once(void **state)
     assert_in_range(it.n_encoded, 19, 52);
 }
 
-static void test_a_caption_must_fit_better_and_is_not_for_people(void **state)
+static void test_a_shared_phrase_is_followed_by_the_details(void **state)
 {
     (void)state;
-    for (size_t c = 0; c < 3; c++) {
-        add(c == 0 ? "sliced fruit" : "mouldy fruit");
-        it.groups[c].is_fixed = true;
-        it.groups[c].shows_people = c == 1;
-        (void)snprintf(it.captions[c].text, sizeof it.captions[c].text, "mouldy fruit");
+    add("rotten fruit");
+    add("sliced fruit");
+    add("mouldy fruit");
+    for (size_t c = 0; c < it.n; c++) {
+        it.groups[c].phrase = c < 2 ? "Produce" : "Waste";
+        (void)snprintf(it.out[c].text, sizeof it.out[c].text, "%s", it.groups[c].phrase);
     }
     add_details();
-    assert_string_equal(it.out[0].text, "fruit");
-    assert_string_equal(it.out[1].text, "fruit");
-    assert_string_equal(it.out[2].text, "mouldy fruit");
+    assert_string_equal(it.out[0].text, "Produce, rotten fruit");
+    assert_string_equal(it.out[1].text, "Produce, sliced fruit");
+    assert_string_equal(it.out[2].text, "Waste");
 }
 
 /* The three languages, separated by "; ". */
@@ -203,8 +204,7 @@ static const char *write_all(struct ica_draft draft)
     size_t used = 0;
     for (int language = 0; language < ICA_LANGUAGE_COUNT; language++) {
         char text[ICA_MAX_DESCRIPTION];
-        ica_draft_write(&(struct ica_scored_rows){.tree = tree}, (enum ica_language)language, draft,
-                        text, sizeof text);
+        ica_draft_write(tree, (enum ica_language)language, draft, text, sizeof text);
         used += (size_t)snprintf(texts + used, sizeof texts - used, "%s%s", used ? "; " : "", text);
     }
     return texts;
@@ -295,7 +295,7 @@ int main(void)
         TEST(test_a_lone_group_gets_its_state),
         TEST(test_a_failed_encoder_is_not_asked_again_and_no_state_is_claimed),
         TEST(test_the_phrases_are_bounded_and_encoded_once),
-        TEST(test_a_caption_must_fit_better_and_is_not_for_people),
+        TEST(test_a_shared_phrase_is_followed_by_the_details),
         TEST(test_details_have_their_form_and_place),
         TEST(test_every_detail_is_translated_and_leaves_no_sign),
         TEST(test_details_suit_their_noun),

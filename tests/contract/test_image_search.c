@@ -25,8 +25,6 @@
 #define MAX_FILES 400
 #define PHOTOS    "/photos"
 
-static struct ica_describer *const no_describers[] = {NULL};
-
 /* ---- A folder in memory -----------------------------------------------------------------------
  */
 
@@ -169,7 +167,6 @@ static int set_up(void **state)
     (void)snprintf(f->path + strlen(f->path), 16, "/index.db");
     assert_int_equal(ica_sqlite_index_open(&f->index, f->path, NULL), ICA_OK);
     f->engine.clock = &ica_system_clock;
-    f->engine.describers = no_describers;
     assert_int_equal(ica_thread_executor_open(&f->engine.executor, 2, NULL), ICA_OK);
     assert_int_equal(ica_memory_decoder_open(&f->engine.decoder, NULL), ICA_OK);
     assert_int_equal(ica_memory_embedder_open(&f->engine.embedder, SIDE, NULL), ICA_OK);

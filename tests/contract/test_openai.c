@@ -64,7 +64,7 @@ struct fixture {
     struct test_http_server *server;
     struct ica_cluster clusters[MAX_CLUSTERS];
     size_t members[MAX_CLUSTERS * PER_CLUSTER];
-    struct ica_description out[MAX_CLUSTERS];
+    struct ica_group_caption out[MAX_CLUSTERS];
     enum ica_language language;
     struct ica_error err;
 
@@ -492,7 +492,7 @@ static enum ica_status describe_watched(struct fixture *fixture, size_t n_cluste
     assert_string_equal(fixture->problem, "");
     pthread_mutex_unlock(&fixture->mutex);
     for (size_t c = 0; c < n_clusters && !status; c++) {
-        const struct ica_description *d = &fixture->out[c];
+        const struct ica_group_caption *d = &fixture->out[c];
         assert_true((d->text[0] != '\0') != (d->note[0] != '\0'));
         assert_null(strstr(d->note, KEY));
         assert_true(ica_text_is_utf8(d->note, strlen(d->note)));

@@ -48,12 +48,10 @@ static enum ica_status encode(const struct ica_pixels *pixels, struct ica_buffer
 static const struct ica_decoder_ops decoder_ops = {.decode = decode};
 static struct ica_decoder decoder = {.ops = &decoder_ops};
 static const struct ica_encoder encoder = {.encode = encode};
-static struct ica_describer *const no_describers[] = {NULL};
 static struct ica_engine engine = {
     .decoder = &decoder,
     .encoder = &encoder,
     .clock = &ica_system_clock,
-    .describers = no_describers,
 };
 
 static int set_up(void **state)

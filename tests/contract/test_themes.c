@@ -8,7 +8,7 @@
 
 #include "adapters/describers/concepts/vocabulary_tables.h"
 #include "adapters/stores/vector_files/precomputed_vectors.h"
-#include "domain/description/concept_text.h"
+#include "domain/description/describe_groups.h"
 #include "domain/events/calendar.h"
 #include "domain/result.h"
 #include "domain/themes/broad_groups.h"
@@ -40,6 +40,8 @@ static struct fixture {
     struct ica_cluster clusters[MAX_CLUSTERS];
     size_t n_clusters;
     struct ica_preferred_names preferred;
+    struct ica_group_caption captions[MAX_CLUSTERS];
+    struct ica_phrase_source encoder;
     struct ica_description out[MAX_CLUSTERS];
 } it;
 
@@ -123,14 +125,15 @@ static const char *describe(enum ica_language language)
     const struct ica_features features = score();
     const struct ica_clustering clustering = {
         .n = it.n, .n_clusters = it.n_clusters, .clusters = it.clusters};
-    const struct ica_naming_input input = {.features = &features,
-                                           .colours = it.colours,
-                                           .clustering = &clustering,
-                                           .scored = {tree, it.scores, NULL, it.captures,
-                                                      it.images[0].id ? it.images : NULL,
-                                                      it.preferred, NULL, .siglip = it.siglip},
-                                           .language = language};
-    assert_int_equal(ica_concept_text_describe(&input, NULL, it.out, NULL), ICA_OK);
+    const struct ica_naming_input input = {
+        .features = &features,
+        .colours = it.colours,
+        .clustering = &clustering,
+        .scored = {tree, it.scores, NULL, it.captures, it.images[0].id ? it.images : NULL,
+                   it.preferred, NULL, .siglip = it.siglip, .phrases = it.encoder},
+        .captions = it.captions,
+        .language = language};
+    assert_int_equal(ica_describe_groups(&input, NULL, it.out, NULL), ICA_OK);
     texts[0] = '\0';
     for (size_t c = 0; c < it.n_clusters; c++) {
         size_t used = strlen(texts);
@@ -199,6 +202,42 @@ static void test_a_preferred_name_is_used_only_where_it_fits(void **state)
     it.preferred = (struct ica_preferred_names){1, texts, tree->names[find("tulip", "")].embedding};
     assert_string_equal(describe(ICA_LANGUAGE_EN), "Tulipa; kitchens");
     assert_string_equal(it.out[0].suggestions[0], "tulips");
+}
+
+/* A text encoder for which a digit is exactly the image of that row, and any other text a photo. */
+static enum ica_status encode(void *context, const struct ica_phrases *phrases, float rows[],
+                              struct ica_error *err)
+{
+    (void)context;
+    (void)err;
+    for (size_t i = 0; i < phrases->n; i++) {
+        const char *text = phrases->texts[i];
+        bool is_row = *text >= '0' && *text <= '9';
+        assert_true(ica_unit_length(is_row ? it.vectors[*text - '0'] : tree->typical_photo, DIM,
+                                    rows + i * DIM));
+    }
+    return ICA_OK;
+}
+
+static void test_a_guess_must_fit_best_and_is_not_for_people_or_the_users_names(void **state)
+{
+    static const char *const guesses[] = {"0", "1", "4", "6"};
+    static const char *const texts[] = {"Tulipa"};
+    (void)state;
+    add(2, "kitchen", "");
+    add(2, "beach", "");
+    add(2, "guitarist", "");
+    add(2, "tulip", "");
+    for (size_t c = 0; c < it.n_clusters; c++) {
+        it.captions[c] = (struct ica_group_caption){.text = {*guesses[c]}, .is_guess = true};
+    }
+    it.preferred = (struct ica_preferred_names){1, texts, tree->names[find("tulip", "")].embedding};
+    assert_string_equal(describe(ICA_LANGUAGE_EN), "0; 1; 4; Tulipa"); /* nothing can judge them */
+    it.encoder.embed = encode;
+    assert_string_equal(describe(ICA_LANGUAGE_EN), "0; beaches; guitarists; Tulipa");
+    for (size_t i = 0; i < ICA_MAX_SUGGESTIONS; i++) {
+        assert_string_not_equal(it.out[2].suggestions[i], "4");
+    }
 }
 
 static void test_people_are_not_listed_beside_animals(void **state)
@@ -712,6 +751,7 @@ int main(void)
         TEST(test_a_name_that_fits_only_a_part_gives_way),
         TEST(test_an_untranslated_name_stands_beside_its_parent),
         TEST(test_a_preferred_name_is_used_only_where_it_fits),
+        TEST(test_a_guess_must_fit_best_and_is_not_for_people_or_the_users_names),
         TEST(test_people_are_not_listed_beside_animals),
         TEST(test_each_colour_has_its_embedding),
         TEST(test_clothes_have_colours_and_cattle_do_not),

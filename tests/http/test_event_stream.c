@@ -19,6 +19,7 @@
 #include "support/memory_decoder.h"
 #include "support/memory_embedder.h"
 #include "support/serial_executor.h"
+#include "support/shipped_vocabulary.h"
 
 #define SIDE         8
 #define MAX_TEXT     ((size_t)1 << 20)
@@ -30,7 +31,7 @@ static bool describer_waits;
 
 static enum ica_status describe(struct ica_describer *self,
                                 const struct ica_describe_request *request,
-                                const struct ica_monitor *monitor, struct ica_description *out,
+                                const struct ica_monitor *monitor, struct ica_group_caption *out,
                                 struct ica_error *err)
 {
     (void)self;
@@ -48,7 +49,6 @@ static enum ica_status describe(struct ica_describer *self,
 
 static const struct ica_describer_ops describer_ops = {.name = "slow", .describe = describe};
 static struct ica_describer describer = {.ops = &describer_ops};
-static struct ica_describer *const describers[] = {&describer, NULL};
 
 static enum ica_status encode(const struct ica_pixels *pixels, struct ica_buffer *out,
                               struct ica_error *err)
@@ -93,7 +93,10 @@ static int set_up(void **state)
     f->service = (struct ica_http_service){
         .config = {.max_file_bytes = 1000, .grouping = ica_grouping_options_default()},
         .shared = &f->shared,
-        .engine = {.clock = &ica_system_clock, .encoder = &encoder, .describers = describers},
+        .engine = {.clock = &ica_system_clock,
+                   .encoder = &encoder,
+                   .describers = {&describer},
+                   .vocabulary = shipped_vocabulary},
         .json = &report,
     };
     f->shared.limits.max_images = 100;
@@ -320,5 +323,5 @@ int main(void)
         cmocka_unit_test_setup_teardown(test_hang_up_cancels, set_up, tear_down),
         cmocka_unit_test_setup_teardown(test_end_of_the_server_is_told, set_up, tear_down),
     };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return cmocka_run_group_tests(tests, open_shipped_vocabulary, close_shipped_vocabulary);
 }

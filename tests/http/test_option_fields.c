@@ -6,11 +6,9 @@
 
 #include "http/uploads/option_fields.h"
 
-static const struct ica_describer_ops describer_ops = {.name = "concepts"};
-static struct ica_describer describer = {.ops = &describer_ops};
-static struct ica_describer *const describers[] = {&describer, NULL};
+static struct ica_vocabulary_source vocabulary;
 static struct ica_embedder embedder = {.model = {.name = "lite", .version = "2"}};
-static const struct ica_engine engine = {.embedder = &embedder, .describers = describers};
+static const struct ica_engine engine = {.embedder = &embedder, .vocabulary = &vocabulary};
 
 static struct ica_http_options defaults(void)
 {

@@ -18,7 +18,7 @@ from server import Server
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 RETIRED = ROOT / "tests" / "data" / "retired-models"  # manifests of 0.7.0
 TINY = ROOT / "tests" / "data" / "models" / "dinov2-tiny"
-PHOTOS = sorted((ROOT / "samples").glob("*.jpg"))[:10]
+PHOTOS = sorted((ROOT / "samples").glob("*.jpg"))[::8]
 OK, INVALID, NOT_FOUND, MODEL = 0, 2, 5, 9
 
 
@@ -60,10 +60,9 @@ class CaptionersTest(unittest.TestCase):
         return done.stderr
 
     def captions(self, *arguments, **variables):
-        """Joined by the strategy `poc`, which leaves them as they are: made-up weights name what no
-        photo shows."""
+        """Each photo is a group, because the captions of made-up weights have nothing in common."""
         document = json.loads(self.good("cluster", "-f", "json", "--quiet", "--describer", "smolvlm",
-                                        "--strategy", "poc", *arguments, *PHOTOS, **variables))
+                                        "--strategy", "kmeans", "--clusters", str(len(PHOTOS)), *arguments, *PHOTOS, **variables))
         self.assertEqual({group["description_note"] for group in document["clusters"]}, {None})
         return [group["description"] for group in document["clusters"]]
 

@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
-"""The describer smolvlm and the model cache, with a tiny checkpoint. Its random words are kept by the
-strategy `poc`, which joins captions as they are."""
+"""The describer smolvlm and the model cache, with a tiny checkpoint. Its random captions have nothing in
+common, so each photo is a group of its own."""
 import json
 import os
 import pathlib
@@ -15,7 +15,7 @@ import server as support
 import tiny_checkpoint
 
 PHOTOS = sorted(pathlib.Path(support.SAMPLES).glob("*.jpg"))[:10]
-OPTIONS = {"describer": "smolvlm", "strategy": "poc"}
+OPTIONS = {"describer": "smolvlm", "strategy": "kmeans", "clusters": str(len(PHOTOS))}
 NAME = "tiny-vlm"
 GRAPH = "image.onnx"
 INVALID, NOT_FOUND = 2, 5
@@ -47,8 +47,8 @@ class SmolVLMTest(unittest.TestCase):
             "--models-dir", cls.store)
 
     def cluster(self, *flags, store=None):
-        done = run("cluster", "-f", "json", "--describer", "smolvlm", "--strategy", "poc", "--log-level", "info",
-                   "--models-dir", store or self.store, *flags, *PHOTOS)
+        done = run("cluster", "-f", "json", "--describer", "smolvlm", "--strategy", "kmeans", "--clusters", str(len(PHOTOS)),
+                   "--log-level", "info", "--models-dir", store or self.store, *flags, *PHOTOS)
         return texts(json.loads(done.stdout)), done.stderr
 
     def serve(self, *flags):
@@ -126,12 +126,12 @@ class SmolVLMTest(unittest.TestCase):
 
     def test_hanging_up_releases_the_model(self):
         with self.serve("--model-idle", "1") as server:
-            expected = texts(described.cluster(server, support.samples(), **OPTIONS))
-            events = described.events(server, support.samples(), **OPTIONS)
+            expected = texts(described.cluster(server, support.samples(10), **OPTIONS))
+            events = described.events(server, support.samples(10), **OPTIONS)
             next(data for _, data in events if data.get("stage") == "describing")
             events.close()
             wait_for_log(server, f"unloading {NAME}")
-            self.assertEqual(texts(described.cluster(server, support.samples(), **OPTIONS)), expected)
+            self.assertEqual(texts(described.cluster(server, support.samples(10), **OPTIONS)), expected)
 
     def embedder_bytes(self):
         """The default model's size, as counted against the limit."""

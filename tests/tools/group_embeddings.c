@@ -15,7 +15,6 @@
 #include <unistd.h>
 
 #include "adapters/describers/concepts/weight_table.h"
-#include "application/describing/describers.h"
 #include "base/log.h"
 #include "domain/description/concepts/everyday_classes.h"
 #include "program/program.h"
@@ -84,13 +83,7 @@ static enum ica_status replace_siglip(struct ica_error *err)
         memcpy(siglip.model.version, ica_second_embedder_model(program.siglip)->version,
                sizeof siglip.model.version);
     }
-    struct ica_describer **end = program.describers;
-    while (*end) {
-        end++;
-    }
-    enum ica_status status =
-        program.siglip ? ICA_OK : ica_cascade_describer_open(end, program.describers[0], err);
-    status = status ? status : ica_second_embedder_open(&engine.siglip, &siglip, err);
+    enum ica_status status = ica_second_embedder_open(&engine.siglip, &siglip, err);
     return status ? status : ica_memory_decoder_open(&engine.decoder, err);
 }
 

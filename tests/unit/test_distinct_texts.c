@@ -39,21 +39,6 @@ static void test_equal_texts_are_numbered(void **state)
     assert_int_equal(ica_texts_number(out, 0, NULL), ICA_OK);
 }
 
-static void test_hints_are_added_where_they_differ(void **state)
-{
-    (void)state;
-    static const char *const texts[] = {"a shoe", "a hat", "a shoe", "a cup", "a cup", NULL};
-    static const char *const hints[] = {"black shoes", "hats", "boots", "cups", "cups", NULL};
-    static const char *const after[] = {
-        "a shoe (black shoes)", "a hat", "a shoe (boots)", "a cup", "a cup", NULL};
-    struct ica_description out[MAX_TEXTS];
-    struct ica_description other[MAX_TEXTS];
-    size_t n = fill(out, texts);
-    (void)fill(other, hints);
-    assert_int_equal(ica_texts_add_hints(out, other, n, NULL), ICA_OK);
-    check(out, after);
-}
-
 /* A text that fills its place is cut within a character at no time. */
 static void test_long_texts_make_room(void **state)
 {
@@ -76,7 +61,6 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(test_equal_texts_are_numbered),
-        cmocka_unit_test(test_hints_are_added_where_they_differ),
         cmocka_unit_test(test_long_texts_make_room),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);

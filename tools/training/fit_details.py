@@ -6,7 +6,7 @@ usage: fit_details.py BIN [--sheets FOLDER]
 
 BIN has image-cluster-ai and group_embeddings. Each kind of photo is cut in two or four, and the details that the
 program proposes for the parts are looked up in true-details.tsv. This prints the weights for
-src/domain/description/proposals.c, and how often details are true by their cross-validated chance.
+src/domain/description/phrase_fit.c, and how often details are true by their cross-validated chance.
 --sheets draws the groups with the proposals that have no verdict yet.
 needs: numpy pillow scikit-learn, and SigLIP in $ICA_MODELS_DIR
 """

@@ -397,17 +397,16 @@ static enum ica_status finish_groups(struct ica_result *result, struct ica_colle
                                      struct ica_grouping_options options, struct ica_error *err)
 {
     const struct ica_engine *engine = run->config->engine;
-    struct ica_describer *describer = NULL;
+    struct ica_describer_choice describer = {0};
     enum ica_status status = ica_engine_find_describer(engine, &engine->embedder->model,
                                                        options.describer, &describer, err);
-    bool is_slow = !status && describer && describer->ops->looks_at_pictures;
     status = status ? status : ica_collection_run_use_stored(run, collections, &options, err);
     if (!status) {
         status = ica_run_finish_groups(run->run, shown->labels, n_groups, shown->sets, &options,
                                        result, err);
     }
-    if (!status && is_slow) {
-        copy_truncated(result->describer, sizeof result->describer, describer->ops->name);
+    if (!status && ica_describer_needs_files(describer)) {
+        copy_truncated(result->describer, sizeof result->describer, describer.name);
     }
     return status;
 }

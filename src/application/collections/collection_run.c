@@ -156,12 +156,12 @@ enum ica_status ica_collection_run_use_stored(struct ica_collection_run *run,
                                               struct ica_error *err)
 {
     const struct ica_engine *engine = run->config->engine;
-    struct ica_describer *describer = NULL;
+    struct ica_describer_choice describer = {0};
     bool is_missing = ica_engine_settle_options(engine, options, &describer, NULL) != ICA_OK;
-    if (is_missing || (describer && describer->ops->looks_at_pictures)) {
-        options->describer = engine->describers[0]->ops->name;
+    if (is_missing || ica_describer_needs_files(describer)) {
+        options->describer = ICA_CONCEPTS_DESCRIBER;
     }
-    if (is_missing || !describer || run->n > ICA_NORMAL_BUDGET ||
+    if (is_missing || describer.kind == ICA_DESCRIBER_NONE || run->n > ICA_NORMAL_BUDGET ||
         options->effort == ICA_EFFORT_QUICK) {
         options->effort = ICA_EFFORT_QUICK;
         return ICA_OK;

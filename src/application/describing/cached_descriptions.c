@@ -11,6 +11,13 @@
 
 #include "base/scratch.h"
 
+struct cached_describer {
+    struct ica_describer base;
+    struct ica_describer_ops ops; /* with the inner one's name */
+    struct ica_describer *inner;
+    struct ica_description_cache *cache;
+};
+
 static int compare_keys(const void *a, const void *b)
 {
     return strcmp(((const struct ica_description_key *)a)->text,
@@ -46,12 +53,13 @@ static void make_key(const struct ica_describer *describer,
     ica_sha256_text(&hash, key->text);
 }
 
-enum ica_status ica_describe_cached(struct ica_description_cache *cache,
-                                    struct ica_describer *describer,
-                                    const struct ica_describe_request *request,
-                                    const struct ica_monitor *monitor, struct ica_description *out,
-                                    struct ica_error *err)
+static enum ica_status describe(struct ica_describer *self,
+                                const struct ica_describe_request *request,
+                                const struct ica_monitor *monitor, struct ica_group_caption *out,
+                                struct ica_error *err)
 {
+    struct ica_describer *describer = ((struct cached_describer *)self)->inner;
+    struct ica_description_cache *cache = ((struct cached_describer *)self)->cache;
     const struct ica_clustering *all = request->clustering;
     size_t n = all->n_clusters;
     size_t n_most = 1;
@@ -65,7 +73,7 @@ enum ica_status ica_describe_cached(struct ica_description_cache *cache,
     struct ica_clustering missing = {.n = all->n, .near_duplicates = all->near_duplicates};
     missing.clusters = ica_scratch_array(&scratch, n, sizeof *missing.clusters);
     size_t *places = ica_scratch_array(&scratch, n, sizeof *places);
-    struct ica_description *answers = ica_scratch_array(&scratch, n, sizeof *answers);
+    struct ica_group_caption *answers = ica_scratch_array(&scratch, n, sizeof *answers);
     enum ica_status status = scratch.failed ? ica_error_nomem(err, "the descriptions") : ICA_OK;
     for (size_t c = 0; c < n && !status; c++) {
         make_key(describer, request, &all->clusters[c], members, &keys[c]);
@@ -87,4 +95,27 @@ enum ica_status ica_describe_cached(struct ica_description_cache *cache,
     }
     ica_scratch_clear(&scratch);
     return status;
+}
+
+static void destroy(struct ica_describer *self)
+{
+    ica_describer_destroy(((struct cached_describer *)self)->inner);
+    free(self);
+}
+
+enum ica_status ica_describer_add_cache(struct ica_describer **describer,
+                                        struct ica_description_cache *cache, struct ica_error *err)
+{
+    struct cached_describer *cached = malloc(sizeof *cached);
+    if (!cached) {
+        return ica_error_nomem(err, "the describer");
+    }
+    *cached = (struct cached_describer){
+        .base.ops = &cached->ops,
+        .ops = {.name = (*describer)->ops->name, .describe = describe, .destroy = destroy},
+        .inner = *describer,
+        .cache = cache,
+    };
+    *describer = &cached->base;
+    return ICA_OK;
 }

@@ -1,18 +1,16 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* A describer behind a cache: only clusters that were never described are described. */
+/* A describer behind a cache: it is asked only about the clusters whose images it has not captioned
+ * yet. That suits a describer that looks at each cluster alone. */
 #ifndef ICA_APPLICATION_DESCRIBING_CACHED_DESCRIPTIONS_H
 #define ICA_APPLICATION_DESCRIBING_CACHED_DESCRIPTIONS_H
 
 #include "ports/describer.h"
 #include "ports/description_cache.h"
 
-/* Like ica_describer_describe(). The cache key covers the members' embeddings, the language and the
- * describer, so a merged or split cluster is described again. Failures are not cached. The
- * describer's texts must not depend on the other clusters of a request. */
-enum ica_status ica_describe_cached(struct ica_description_cache *cache,
-                                    struct ica_describer *describer,
-                                    const struct ica_describe_request *request,
-                                    const struct ica_monitor *monitor, struct ica_description *out,
-                                    struct ica_error *err) ICA_MUST_CHECK;
+/* Replace `*describer` with one of the same name, which owns it. `cache` is borrowed. Fails with
+ * ICA_ENOMEM, and then changes nothing. */
+enum ica_status ica_describer_add_cache(struct ica_describer **describer,
+                                        struct ica_description_cache *cache,
+                                        struct ica_error *err) ICA_MUST_CHECK;
 
 #endif

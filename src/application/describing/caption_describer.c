@@ -1,13 +1,11 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Three steps: choose the pictures, caption them in batches, make one text per cluster.
  *
- * The pictures of a cluster are its most central members; for joined captions its first members in
- * the order of the rows, as the proof of concept took them.
- * Pictures that are near-duplicates of one another, in whatever clusters they
- * are, are looked at once. Pictures are decoded one batch at a time, so that a handful of them is
- * in memory however many clusters there are. One that cannot be had is left out: the others of its
- * cluster speak for it. */
-#include "application/describing/describers.h"
+ * The pictures of a cluster are its most central members. Pictures that are near-duplicates of one
+ * another, in whatever clusters they are, are looked at once. Pictures are decoded one batch at a
+ * time, so that a handful of them is in memory however many clusters there are. One that cannot be
+ * had is left out: the others of its cluster speak for it. */
+#include "application/describing/caption_describer.h"
 
 #include <assert.h>
 #include <stdio.h>
@@ -54,35 +52,15 @@ static_assert(N_PICTURES <= ICA_MAX_SHARED_CAPTIONS, "all captions can vote");
 /* ---- Choosing ----------------------------------------------------------------------------------
  */
 
-/* The lowest rows of a cluster, in order. */
-static size_t first_members(const struct ica_cluster *cluster, size_t max, size_t *rows)
-{
-    size_t n = 0;
-    for (size_t i = 0; i < cluster->n_members; i++) {
-        size_t row = cluster->members[i];
-        size_t place = n;
-        while (place > 0 && rows[place - 1] > row) {
-            place--;
-        }
-        if (place == max) {
-            continue;
-        }
-        n += n < max;
-        memmove(rows + place + 1, rows + place, (n - 1 - place) * sizeof *rows);
-        rows[place] = row;
-    }
-    return n;
-}
-
 /* The row to look at instead of `row`, the same for all near-duplicates: `stand_in` has one for
- * each row that has any. Joined captions are those of the members themselves. */
+ * each row that has any. */
 static void find_stand_ins(const struct ica_describe_request *request, size_t *stand_in)
 {
     const struct ica_near_duplicates *duplicates = &request->clustering->near_duplicates;
     for (size_t i = 0; i < request->clustering->n; i++) {
         stand_in[i] = i;
     }
-    for (size_t s = 0; s < duplicates->n_sets && !request->joined_captions; s++) {
+    for (size_t s = 0; s < duplicates->n_sets; s++) {
         const struct ica_duplicate_set *set = &duplicates->sets[s];
         for (size_t i = 0; i < set->n_members; i++) {
             stand_in[set->members[i]] = set->members[0];
@@ -99,7 +77,7 @@ static void add_look(struct work *work, size_t cluster, size_t row)
     }
     size_t *of_cluster = work->looks_of + cluster * N_PICTURES;
     size_t n = work->n_looks_of[cluster];
-    for (size_t i = 0; i < n && !work->request->joined_captions; i++) {
+    for (size_t i = 0; i < n; i++) {
         if (of_cluster[i] == *look) {
             return; /* a near-duplicate has the same word already */
         }
@@ -111,12 +89,8 @@ static void add_look(struct work *work, size_t cluster, size_t row)
 static void add_looks(struct work *work, size_t index, const size_t *stand_in)
 {
     const struct ica_cluster *cluster = &work->request->clustering->clusters[index];
-    size_t first[N_PICTURES];
-    bool is_joined = work->request->joined_captions;
-    const size_t *rows = is_joined ? first : cluster->members;
-    size_t n = is_joined ? first_members(cluster, N_PICTURES, first) : cluster->n_members;
-    for (size_t i = 0; i < n && work->n_looks_of[index] < N_PICTURES; i++) {
-        add_look(work, index, stand_in[rows[i]]);
+    for (size_t i = 0; i < cluster->n_members && work->n_looks_of[index] < N_PICTURES; i++) {
+        add_look(work, index, stand_in[cluster->members[i]]);
     }
 }
 
@@ -232,7 +206,7 @@ static enum ica_status caption_all(struct work *work, struct ica_error *err)
 /* ---- Telling -----------------------------------------------------------------------------------
  */
 
-static void tell(const struct work *work, size_t cluster, struct ica_description *out)
+static void tell(const struct work *work, size_t cluster, struct ica_group_caption *out)
 {
     const char *texts[N_PICTURES];
     size_t n = 0;
@@ -250,10 +224,8 @@ static void tell(const struct work *work, size_t cluster, struct ica_description
                               ? silent->note
                               : "The captioning model returned no caption for the images.";
         (void)snprintf(out->note, sizeof out->note, "%s", why);
-    } else if (work->request->joined_captions) {
-        ica_captions_join(texts, n, out->text, sizeof out->text);
-        out->score = 1;
     } else {
+        out->is_guess = true;
         out->score = ica_captions_shared_phrase(texts, n, out->text, sizeof out->text);
         (void)snprintf(out->note, sizeof out->note, "%s",
                        out->text[0] ? "" : "The captions have no subject in common.");
@@ -262,7 +234,7 @@ static void tell(const struct work *work, size_t cluster, struct ica_description
 
 static enum ica_status describe(struct ica_describer *self,
                                 const struct ica_describe_request *request,
-                                const struct ica_monitor *monitor, struct ica_description *out,
+                                const struct ica_monitor *monitor, struct ica_group_caption *out,
                                 struct ica_error *err)
 {
     struct work work = {
@@ -275,6 +247,9 @@ static enum ica_status describe(struct ica_describer *self,
             err, ICA_EUNAVAILABLE,
             "The describer \"%s\" needs the image files, which are not available here.",
             self->ops->name);
+    }
+    if (request->language != ICA_LANGUAGE_EN) {
+        return ica_error_set(err, ICA_EUNAVAILABLE, "The captioning model writes only English.");
     }
     size_t n_clusters = request->clustering->n_clusters;
     enum ica_status status = work_init(&work, err);
@@ -301,9 +276,6 @@ enum ica_status ica_caption_describer_open(struct ica_describer **out,
 {
     static const struct ica_describer_ops ops = {
         .name = ICA_SMOLVLM_DESCRIBER,
-        .looks_at_pictures = true,
-        .writes_captions = true,
-        .proposes_phrases = true,
         .describe = describe,
         .destroy = destroy,
     };

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* The describing part of the use case.
  *
- * A describer is given all clusters of one answer together, so that it can tell them apart. At each
+ * All clusters of one answer are described together, so that they can be told apart. At each
  * level of the hierarchy other clusters stand beside one another, so each level is an answer of its
  * own. A node that is a cluster at several levels keeps the text of the one nearest to the chosen
  * level; at the chosen level itself the clusters have their texts already. A level that brings no
@@ -10,83 +10,50 @@
 
 #include <assert.h>
 #include <stdint.h>
-#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
-#include "application/describing/cached_descriptions.h"
-#include "application/describing/representative_scores.h"
 #include "base/memory.h"
 #include "base/scratch.h"
 #include "base/text.h"
-#include "domain/description/distinct_texts.h"
 #include "domain/events/title.h"
 #include "domain/stages.h"
 
 #define NO_NODE SIZE_MAX
 
-/* Turns the steps of one call of the describer into a part of the whole. */
-struct share {
-    const struct ica_monitor *whole;
-    size_t done; /* clusters of the calls before */
+/* Progress counts the clusters of the slowest step. The steps after it may only be cancelled. */
+struct finished_progress {
+    const struct ica_monitor *monitor;
     size_t total;
 };
 
-static bool step(void *context, const char *stage, size_t done, size_t total)
+static bool repeat_total(void *context, const char *stage, size_t done, size_t total)
 {
-    const struct share *share = context;
-    if (strcmp(stage, ICA_STAGE_PHRASES) == 0) {
-        return ica_monitor_step(share->whole, ICA_STAGE_DESCRIBING, done, total);
-    }
-    size_t n_done = ica_size_min(share->done + done, share->total);
-    return ica_monitor_step(share->whole, stage, n_done, share->total);
+    const struct finished_progress *progress = context;
+    (void)done;
+    (void)total;
+    return ica_monitor_step(progress->monitor, stage, progress->total, progress->total);
 }
 
-/* Whether a describer does without classes; what it cannot describe others do. */
-static bool is_by_other_means(const struct ica_describer *describer)
-{
-    return describer->ops->looks_at_pictures || describer->ops->reads_words;
-}
-
-/* Describe by what the run knows of its images, or by the `scores` of the representatives (NULL:
- * there are none). */
-static enum ica_status describe(struct ica_describer *describer,
-                                const struct ica_representative_scores *scores,
-                                const struct ica_describe_request *request,
+/* `titles` is NULL unless the clusters are events. */
+static enum ica_status describe(const struct ica_naming_input *input,
+                                const struct ica_title_context *titles,
                                 const struct ica_monitor *monitor, struct ica_description *out,
                                 struct ica_error *err)
 {
-    return scores && !is_by_other_means(describer)
-               ? ica_representative_scores_describe(scores, describer, describer->ops->describe,
-                                                    request, monitor, out, err)
-               : ica_describer_describe(describer, request, monitor, out, err);
-}
-
-/* Leave of captions what the images' classes support, if anybody knows these. The proof of
- * concept's stay as they are. */
-static enum ica_status check(const struct ica_describe_means *means,
-                             const struct ica_representative_scores *scores,
-                             const struct ica_describe_request *request,
-                             struct ica_description *out, struct ica_error *err)
-{
-    struct ica_describer *checker = means->fallback;
-    if (!means->describer->ops->writes_captions || request->joined_captions ||
-        !checker->ops->check) {
-        return ICA_OK;
-    }
-    return scores ? ica_representative_scores_describe(scores, checker, checker->ops->check,
-                                                       request, NULL, out, err)
-                  : checker->ops->check(checker, request, NULL, out, err);
+    const struct ica_clustering *clustering = input->clustering;
+    enum ica_status status = ica_describe_groups(input, monitor, out, err);
+    return status || !titles
+               ? status
+               : ica_titles_write(titles, clustering->clusters, clustering->n_clusters, out, err);
 }
 
 /* The clusters of the level that is being looked at. */
 struct levels {
-    struct ica_describer *describer;
-    const struct ica_representative_scores *scores;
-    struct ica_describe_request request;    /* but for its clustering */
+    struct ica_naming_input input;          /* but for its clustering */
     const struct ica_title_context *titles; /* NULL unless the clusters are events */
     const struct ica_hierarchy *hierarchy;
-    struct share *share;
+    const struct ica_monitor *monitor;
     struct ica_description *out; /* one per node; borrowed */
     bool *described;             /* one per node */
     size_t *rows;                /* 0, 1, 2 ...: members of clusters that are a single image */
@@ -180,16 +147,9 @@ static enum ica_status describe_level(struct levels *levels, size_t n_clusters,
             .n_clusters = n_clusters,
             .clusters = levels->clusters,
         };
-        struct ica_describe_request request = levels->request;
-        request.clustering = &clustering;
-        const struct ica_monitor monitor = {.step = step, .context = levels->share};
-        memset(levels->texts, 0, n_clusters * sizeof *levels->texts);
-        status =
-            describe(levels->describer, levels->scores, &request, &monitor, levels->texts, err);
-        if (!status && levels->titles) {
-            status =
-                ica_titles_write(levels->titles, levels->clusters, n_clusters, levels->texts, err);
-        }
+        struct ica_naming_input input = levels->input;
+        input.clustering = &clustering;
+        status = describe(&input, levels->titles, levels->monitor, levels->texts, err);
     }
     for (size_t i = 0; i < n_clusters && !status; i++) {
         size_t node = levels->nodes[i];
@@ -198,7 +158,6 @@ static enum ica_status describe_level(struct levels *levels, size_t n_clusters,
             levels->described[node] = true;
         }
     }
-    levels->share->done += n_clusters;
     return status;
 }
 
@@ -224,27 +183,20 @@ static enum ica_status describe_levels(struct levels *levels, const struct ica_r
     return status;
 }
 
-static enum ica_status describe_hierarchy(const struct ica_describe_means *means,
-                                          const struct ica_representative_scores *scores,
-                                          const struct ica_describe_request *request,
+static enum ica_status describe_hierarchy(const struct ica_naming_input *input,
                                           const struct ica_title_context *titles,
-                                          struct share *share, struct ica_result *result,
-                                          struct ica_error *err)
+                                          const struct ica_monitor *monitor,
+                                          struct ica_result *result, struct ica_error *err)
 {
-    bool is_fallen_back = means->describer->ops->looks_at_pictures || *result->descriptions[0].note;
     struct levels levels = {
-        .describer = is_fallen_back ? means->fallback : means->describer,
-        .scores = scores,
-        .request = *request,
+        .input = *input,
         .titles = titles,
         .hierarchy = &result->clustering.hierarchy,
-        .share = share,
+        .monitor = monitor,
         .out = result->node_descriptions,
     };
-    levels.request.pictures = NULL;
-    levels.request.joined_captions = false;
-    levels.request.scored.theme_labels = NULL; /* they are those of the chosen level */
-    levels.request.scored.phrases = (struct ica_phrase_source){0}; /* it would take too long */
+    levels.input.scored.theme_labels = NULL; /* they are those of the chosen level */
+    levels.input.scored.phrases = (struct ica_phrase_source){0}; /* it would take too long */
     struct ica_scratch scratch = {0};
     enum ica_status status = levels_init(&levels, &scratch, err);
     if (!status) {
@@ -254,118 +206,57 @@ static enum ica_status describe_hierarchy(const struct ica_describe_means *means
     return status;
 }
 
-/* Clusters of all calls of the describer together. */
-static size_t count_clusters(const struct ica_clustering *clustering)
+/* If the describer fails, each caption is empty and has the reason. */
+static enum ica_status ask_describer(const struct ica_describe_means *means,
+                                     const struct ica_monitor *monitor,
+                                     struct ica_group_caption *out, struct ica_error *err)
 {
-    size_t total = clustering->hierarchy.n_levels ? 0 : clustering->n_clusters;
-    for (size_t i = 0; i < clustering->hierarchy.n_levels; i++) {
-        total += clustering->hierarchy.levels[i];
+    const struct ica_describe_request request = {
+        .features = means->naming.features,
+        .clustering = means->naming.clustering,
+        .language = means->naming.language,
+        .pictures = means->pictures,
+    };
+    struct ica_error failure = {0};
+    enum ica_status status =
+        ica_describer_describe(means->describer, &request, monitor, out, &failure);
+    if (status == ICA_ECANCELLED || status == ICA_ENOMEM) {
+        return ica_error_set(err, status, "%s", failure.text);
     }
-    return total;
+    for (size_t c = 0; c < request.clustering->n_clusters && status; c++) {
+        out[c] = (struct ica_group_caption){0};
+        memcpy(out[c].note, failure.text, ica_text_cut(failure.text, sizeof out[c].note - 1));
+    }
+    return ICA_OK;
 }
 
-/* A caption is the subject of an event if it is short enough; occasions come from `concepts`. */
-static void complete_event(struct ica_description *event, const struct ica_description *concepts)
+static enum ica_status describe_with_captions(const struct ica_describe_means *means,
+                                              const struct ica_title_context *titles,
+                                              const struct ica_monitor *monitor,
+                                              const struct ica_monitor *afterwards,
+                                              struct ica_description *out, struct ica_error *err)
 {
-    const char *subject =
-        strlen(event->text) < sizeof event->subject ? event->text : concepts->subject;
-    memcpy(event->subject, subject, strlen(subject) + 1);
-    event->occasion = concepts->occasion;
-}
-
-/* Describe by other means the clusters that got no text, all of them if `failure` says why. */
-static enum ica_status fall_back(const struct ica_describe_means *means,
-                                 const struct ica_representative_scores *scores,
-                                 const struct ica_describe_request *request,
-                                 const struct ica_error *failure, struct ica_description *out,
-                                 struct ica_error *err)
-{
-    size_t n = request->clustering->n_clusters;
-    struct ica_description *others = ica_array_new(n, sizeof *others);
-    if (!others) {
-        return ica_error_nomem(err, "the descriptions");
-    }
-    enum ica_status status = describe(means->fallback, scores, request, NULL, others, err);
-    for (size_t i = 0; i < n && !status; i++) {
-        if (failure->status || !out[i].text[0]) {
-            const char *reason = failure->status ? failure->text : out[i].note;
-            (void)snprintf(others[i].note, sizeof others[i].note, "%.*s",
-                           (int)ica_text_cut(reason, sizeof others[i].note - 1), reason);
-            out[i] = others[i];
-        } else if (request->features->captures && !means->describer->ops->compares_clusters) {
-            complete_event(&out[i], &others[i]);
-        }
-    }
-    if (!status) {
-        status = ica_texts_add_hints(out, others, n, err);
-    }
-    if (!status) {
-        status = ica_texts_number(out, n, err);
-    }
-    free(others);
-    return status;
-}
-
-/* The titles of events take their captions as they are. */
-static bool ranks_captions(const struct ica_describer *describer,
-                           const struct ica_describe_request *request)
-{
-    return describer->ops->proposes_phrases && request->scored.phrases.embed &&
-           !request->joined_captions && !request->features->captures;
-}
-
-/* Describe as by default, with the captions in `out` as further candidates. */
-static enum ica_status rank_captions(struct ica_describer *ranker,
-                                     struct ica_describe_request request,
-                                     struct ica_description *out, struct ica_error *err)
-{
-    size_t n = request.clustering->n_clusters;
-    struct ica_description *captions = ica_array_new(n, sizeof *captions);
+    struct ica_naming_input input = means->naming;
+    size_t n = input.clustering->n_clusters;
+    struct ica_group_caption *captions = ica_array_new(n, sizeof *captions);
     if (!captions) {
-        return ica_error_nomem(err, "the descriptions");
+        return ica_error_nomem(err, "the captions");
     }
-    request.scored.captions = memcpy(captions, out, n * sizeof *out);
-    enum ica_status status = ica_describer_describe(ranker, &request, NULL, out, err);
+    input.captions = captions;
+    enum ica_status status = ask_describer(means, monitor, captions, err);
+    status = status ? status : describe(&input, titles, afterwards, out, err);
+    for (size_t c = 0; c < n && !status; c++) {
+        memcpy(out[c].note, captions[c].note, sizeof out[c].note);
+    }
     free(captions);
     return status;
 }
 
-static enum ica_status describe_chosen(const struct ica_describe_means *means,
-                                       const struct ica_representative_scores *scores,
-                                       const struct ica_describe_request *request,
-                                       const struct ica_monitor *monitor,
-                                       struct ica_description *out, struct ica_error *err)
-{
-    if (!is_by_other_means(means->describer)) {
-        return describe(means->describer, scores, request, monitor, out, err);
-    }
-    bool is_ranked = ranks_captions(means->describer, request);
-    if (is_ranked && request->language != ICA_LANGUAGE_EN) { /* captions have no translation */
-        return describe(means->fallback, scores, request, monitor, out, err);
-    }
-    /* Joined captions depend on the order of the images. */
-    bool is_cached =
-        means->cache && !request->joined_captions && !means->describer->ops->compares_clusters;
-    struct ica_error failure = {0};
-    failure.status =
-        is_cached
-            ? ica_describe_cached(means->cache, means->describer, request, monitor, out, &failure)
-            : ica_describer_describe(means->describer, request, monitor, out, &failure);
-    if (failure.status == ICA_ECANCELLED || failure.status == ICA_ENOMEM) {
-        return ica_error_set(err, failure.status, "%s", failure.text);
-    }
-    if (is_ranked && !failure.status) {
-        return rank_captions(means->fallback, *request, out, err);
-    }
-    enum ica_status status = failure.status ? ICA_OK : check(means, scores, request, out, err);
-    return status ? status : fall_back(means, scores, request, &failure, out, err);
-}
-
 enum ica_status ica_describe_result(const struct ica_describe_means *means,
-                                    const struct ica_run_features *features,
                                     const struct ica_monitor *monitor, struct ica_result *result,
                                     struct ica_error *err)
 {
+    const struct ica_naming_input *input = &means->naming;
     const struct ica_clustering *clustering = &result->clustering;
     result->descriptions = ica_array_new(clustering->n_clusters, sizeof *result->descriptions);
     result->node_descriptions =
@@ -373,56 +264,28 @@ enum ica_status ica_describe_result(const struct ica_describe_means *means,
     if (!result->descriptions || !result->node_descriptions) {
         return ica_error_nomem(err, "the descriptions");
     }
-    (void)snprintf(result->describer, sizeof result->describer, "%s",
-                   means->describer ? means->describer->ops->name : ICA_NO_DESCRIBER);
-    result->language = means->language;
-    /* Beside looking at pictures, the other levels take no time worth counting. */
-    bool is_slow = means->describer && means->describer->ops->looks_at_pictures;
-    struct share share = {.whole = monitor,
-                          .total = is_slow ? clustering->n_clusters : count_clusters(clustering)};
-    if (!ica_monitor_step(monitor, ICA_STAGE_DESCRIBING, 0, share.total)) {
+    if (!ica_monitor_step(monitor, ICA_STAGE_DESCRIBING, 0, clustering->n_clusters)) {
         return ica_error_set(err, ICA_ECANCELLED, "Captioning was cancelled.");
     }
-    if (!means->describer) {
+    if (!input->scored.tree) {
         return ICA_OK;
     }
-    const struct ica_monitor part = {.step = step, .context = &share};
-    const struct ica_describe_request request = {
-        .model = means->model,
-        .features = &features->view,
-        .colours = features->colours,
-        .clustering = clustering,
-        .language = means->language,
-        .own_concepts = means->own_concepts,
-        .pictures = means->pictures,
-        .scored = means->scored,
-        .joined_captions = means->joined_captions,
-    };
-    struct ica_representative_scores scores = {0};
-    const struct ica_representative_scores *others = NULL;
-    enum ica_status status = ICA_OK;
-    if (features->view.n_classes == 0 && !means->describer->ops->reads_words && means->classifier &&
-        means->pictures && !means->scored.scores) {
-        status = ica_representative_scores_init(&scores, &request, means->classifier, &part, err);
-        others = &scores;
-    }
+    struct finished_progress progress = {monitor, clustering->n_clusters};
+    const struct ica_monitor afterwards = {.step = repeat_total, .context = &progress};
+    struct ica_title_context context = {0};
+    const struct ica_capture *captures = input->features->captures;
+    const struct ica_title_context *titles = captures ? &context : NULL;
+    enum ica_status status =
+        titles ? ica_title_context_init(&context, captures, result->n_images, input->language, err)
+               : ICA_OK;
     if (!status) {
-        status = describe_chosen(means, others, &request, &part, result->descriptions, err);
+        status = means->describer ? describe_with_captions(means, titles, monitor, &afterwards,
+                                                           result->descriptions, err)
+                                  : describe(input, titles, monitor, result->descriptions, err);
     }
-    struct ica_title_context titles = {0};
-    if (!status && features->captures) {
-        status = ica_title_context_init(&titles, features->captures, result->n_images,
-                                        means->language, err);
-        status = status ? status
-                        : ica_titles_write(&titles, clustering->clusters, clustering->n_clusters,
-                                           result->descriptions, err);
-    }
-    share.done = clustering->n_clusters;
     if (!status && clustering->hierarchy.n_levels > 0) {
-        status = describe_hierarchy(means, others, &request, features->captures ? &titles : NULL,
-                                    &share, result, err);
+        status = describe_hierarchy(input, titles, &afterwards, result, err);
     }
-    ica_title_context_clear(&titles);
-    ica_representative_scores_clear(&scores);
+    ica_title_context_clear(&context);
     return status;
 }

@@ -196,6 +196,11 @@ enum ica_status ica_phrase_vectors_get(struct ica_phrase_vectors *vectors,
     return status;
 }
 
+const struct ica_phrases *ica_phrase_vectors_texts(const struct ica_phrase_vectors *vectors)
+{
+    return vectors->phrases;
+}
+
 void ica_phrase_vectors_close(struct ica_phrase_vectors *vectors)
 {
     if (!vectors) {

@@ -43,6 +43,8 @@ enum ica_status ica_phrase_vectors_get(struct ica_phrase_vectors *vectors,
                                        const struct ica_phrase_encoder *encoder, const float **out,
                                        struct ica_error *err) ICA_MUST_CHECK;
 
+const struct ica_phrases *ica_phrase_vectors_texts(const struct ica_phrase_vectors *vectors);
+
 /* `vectors` may be NULL. */
 void ica_phrase_vectors_close(struct ica_phrase_vectors *vectors);
 

@@ -1,17 +1,11 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Chooses a run's describer: the method that names its groups. */
+/* Maps the option `describer` onto what proposes names. */
 #include <string.h>
 
 #include "application/runs/run.h"
 
-static struct ica_describer *find_named(const struct ica_engine *engine, const char *name)
-{
-    struct ica_describer *const *describer = engine->describers;
-    while (*describer && strcmp((*describer)->ops->name, name) != 0) {
-        describer++;
-    }
-    return *describer;
-}
+const struct ica_describer_choice ica_concepts_choice = {ICA_DESCRIBER_CONCEPTS,
+                                                         .name = ICA_CONCEPTS_DESCRIBER};
 
 struct ica_analyser *ica_engine_analyser(const struct ica_engine *engine, const char *name)
 {
@@ -30,52 +24,74 @@ bool ica_engine_has_siglip(const struct ica_engine *engine)
            ica_vocabulary_fits(vocabulary, ica_second_embedder_model(engine->siglip));
 }
 
-/* A describer that uses the model's text encoder, if it has one; else the cascade; else the
- * first. */
-static struct ica_describer *find_best(const struct ica_engine *engine, bool has_text_encoder)
+size_t ica_engine_list_describers(const struct ica_engine *engine,
+                                  struct ica_describer_choice out[ICA_MAX_DESCRIBER_CHOICES])
 {
-    struct ica_describer *const *describer = engine->describers;
-    while (has_text_encoder && *describer && !(*describer)->ops->reads_words) {
-        describer++;
+    size_t n = 0;
+    if (engine->vocabulary) {
+        out[n++] = ica_concepts_choice;
     }
-    struct ica_describer *cascade = !has_text_encoder && ica_engine_has_siglip(engine)
-                                        ? find_named(engine, ICA_CASCADE_DESCRIBER)
-                                        : NULL;
-    struct ica_describer *best = has_text_encoder ? *describer : cascade;
-    return best ? best : engine->describers[0];
+    for (size_t i = 0; i < ICA_MAX_DESCRIBERS; i++) {
+        struct ica_describer *describer = engine->describers[i];
+        if (describer) {
+            out[n++] = (struct ica_describer_choice){ICA_DESCRIBER_CAPTIONS, describer->ops->name,
+                                                     describer};
+        }
+    }
+    if (engine->class_names) {
+        out[n++] =
+            (struct ica_describer_choice){ICA_DESCRIBER_ZERO_SHOT, .name = ICA_ZERO_SHOT_DESCRIBER};
+    }
+    if (engine->siglip) {
+        out[n++] =
+            (struct ica_describer_choice){ICA_DESCRIBER_CASCADE, .name = ICA_CASCADE_DESCRIBER};
+    }
+    out[n++] = (struct ica_describer_choice){ICA_DESCRIBER_NONE, .name = ICA_NO_DESCRIBER};
+    return n;
+}
+
+static const char *best_name(const struct ica_engine *engine, bool has_text_encoder)
+{
+    if (has_text_encoder) {
+        return engine->class_names ? ICA_ZERO_SHOT_DESCRIBER : ICA_CONCEPTS_DESCRIBER;
+    }
+    return ica_engine_has_siglip(engine) ? ICA_CASCADE_DESCRIBER : ICA_CONCEPTS_DESCRIBER;
 }
 
 enum ica_status ica_engine_find_describer(const struct ica_engine *engine,
                                           const struct ica_model *model, const char *name,
-                                          struct ica_describer **out, struct ica_error *err)
+                                          struct ica_describer_choice *out, struct ica_error *err)
 {
-    bool reads_words = *model->text.input != 0;
-    *out = NULL;
-    if (strcmp(name, ICA_NO_DESCRIBER) == 0) {
-        return ICA_OK;
+    bool has_text_encoder = *model->text.input != 0;
+    name = strcmp(name, ICA_AUTO_DESCRIBER) == 0 ? best_name(engine, has_text_encoder) : name;
+    struct ica_describer_choice choices[ICA_MAX_DESCRIBER_CHOICES];
+    size_t n = ica_engine_list_describers(engine, choices);
+    size_t i = 0;
+    while (i < n && strcmp(choices[i].name, name) != 0) {
+        i++;
     }
-    *out = strcmp(name, ICA_AUTO_DESCRIBER) == 0 ? find_best(engine, reads_words)
-                                                 : find_named(engine, name);
-    if (!*out && strcmp(name, ICA_CASCADE_DESCRIBER) == 0) {
+    if (i == n && strcmp(name, ICA_CASCADE_DESCRIBER) == 0) {
         return ica_error_set(
             err, ICA_EINVALID,
             "The describer cascade needs SigLIP: run `image-cluster-ai models pull %s`.",
             ICA_SIGLIP_MODEL);
     }
-    if (!*out) {
+    if (i == n) {
         return ica_error_set(err, ICA_EINVALID, "Unknown describer \"%s\".", name);
     }
-    if ((*out)->ops->reads_words && !reads_words) {
+    if (choices[i].kind == ICA_DESCRIBER_ZERO_SHOT && !has_text_encoder) {
         return ica_error_set(err, ICA_EINVALID,
                              "The describer %s needs a model with a text encoder, and %s has none.",
                              name, model->name);
     }
+    *out = choices[i];
     return ICA_OK;
 }
 
 enum ica_status ica_engine_settle_options(const struct ica_engine *engine,
                                           struct ica_grouping_options *options,
-                                          struct ica_describer **describer, struct ica_error *err)
+                                          struct ica_describer_choice *describer,
+                                          struct ica_error *err)
 {
     const struct ica_model *model = &engine->embedder->model;
     enum ica_status status =
@@ -89,13 +105,11 @@ enum ica_status ica_engine_settle_options(const struct ica_engine *engine,
                              ICA_SIGLIP_MODEL);
     }
     if (options->effort == ICA_EFFORT_AUTO) {
-        bool is_slow = *describer && (*describer)->ops->looks_at_pictures;
         enum ica_effort usual = engine->may_time_out ? ICA_EFFORT_NORMAL : ICA_EFFORT_AMPLE;
-        options->effort = is_slow ? usual : ICA_EFFORT_QUICK;
+        options->effort = ica_describer_needs_files(*describer) ? usual : ICA_EFFORT_QUICK;
     }
-    if (options->effort == ICA_EFFORT_QUICK && *describer &&
-        *describer == find_named(engine, ICA_CASCADE_DESCRIBER)) {
-        *describer = engine->describers[0];
+    if (options->effort == ICA_EFFORT_QUICK && describer->kind == ICA_DESCRIBER_CASCADE) {
+        *describer = ica_concepts_choice;
     }
     return ICA_OK;
 }

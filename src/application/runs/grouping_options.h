@@ -7,9 +7,12 @@
 #include "domain/clustering/clustering_options.h"
 #include "domain/description/words/language.h"
 
-/* Special describer names: */
-#define ICA_NO_DESCRIBER "none" /* leave the groups without a text */
-/* zero-shot if the model has a text encoder, else the first describer */
+/* The values of the option `describer`, beside the names of the engine's describers: */
+#define ICA_CONCEPTS_DESCRIBER  "concepts"
+#define ICA_CASCADE_DESCRIBER   "cascade"
+#define ICA_ZERO_SHOT_DESCRIBER "zero-shot"
+#define ICA_NO_DESCRIBER        "none" /* leave the groups without a text */
+/* zero-shot if the model has a text encoder, else cascade if SigLIP is installed, else concepts */
 #define ICA_AUTO_DESCRIBER "auto"
 
 /* How many images SigLIP embeds, if it is installed. */

@@ -2,9 +2,9 @@
 /* Step 3 of the main job: the texts, themes and covers of groups that are final. */
 #include <stdio.h>
 #include <stdlib.h>
-#include <string.h>
 
 #include "application/describing/describe_result.h"
+#include "application/describing/other_model_scores.h"
 #include "application/describing/phrase_vectors.h"
 #include "application/runs/run_state.h"
 #include "application/runs/run_steps.h"
@@ -83,17 +83,18 @@ static enum ica_status add_notes_and_covers(const struct ica_run_scores *scores,
     return ica_run_choose_covers(&scores->rows, result, err);
 }
 
-/* SigLIP's text encoder, or NULL. The quick describer never waits for a model. */
+/* SigLIP's text encoder, or NULL. The describer `concepts` never waits for a model. */
 static struct ica_text_embedder *find_text_encoder(const struct ica_embedded_images *images)
 {
     const struct ica_run_scores *scores = &images->scores;
     const struct ica_engine *engine = scores->engine;
-    const struct ica_model *siglip = scores->is_siglip_model ? &engine->embedder->model
-                                     : scores->can_embed ? ica_second_embedder_model(engine->siglip)
-                                                         : NULL;
-    return siglip && engine->models && images->describer != engine->describers[0]
-               ? ica_model_set_text(engine->models, siglip)
-               : NULL;
+    bool uses_siglip = scores->is_siglip_model || scores->can_embed;
+    if (!uses_siglip || !engine->models || images->describer.kind == ICA_DESCRIBER_CONCEPTS) {
+        return NULL;
+    }
+    return ica_model_set_text(engine->models, scores->is_siglip_model
+                                                  ? &engine->embedder->model
+                                                  : ica_second_embedder_model(engine->siglip));
 }
 
 static enum ica_status embed_phrases(void *context, const struct ica_phrases *phrases, float rows[],
@@ -103,40 +104,70 @@ static enum ica_status embed_phrases(void *context, const struct ica_phrases *ph
     return ica_phrases_embed(phrases, encoder, rows, err);
 }
 
+/* Give the input its tree, and scores if those of the run will not do. A text encoder that fails is
+ * noted like SigLIP. */
+static enum ica_status complete_scores(struct ica_run_scores *scores, enum ica_describer_kind kind,
+                                       struct ica_naming_input *input, struct ica_error *err)
+{
+    const struct ica_engine *engine = scores->engine;
+    const struct ica_monitor *monitor = scores->work.monitor;
+    enum ica_status status =
+        input->scored.tree
+            ? ICA_OK
+            : ica_vocabulary_get_name_tree(engine->vocabulary, &input->scored.tree, err);
+    if (status) {
+        return status;
+    }
+    if (kind == ICA_DESCRIBER_ZERO_SHOT && (engine->phrases || !scores->is_siglip_model)) {
+        status =
+            ica_score_by_text_encoder(engine, monitor, input, &scores->scratch, &scores->failure);
+        return ica_pictures_must_stop(status)
+                   ? ica_error_set(err, status, "%s", scores->failure.text)
+                   : ICA_OK;
+    }
+    bool knows_nothing = !input->scored.scores && input->features->n_classes == 0;
+    return knows_nothing && engine->classifier && scores->pictures
+               ? ica_score_by_classifier(engine->classifier, scores->pictures, monitor, input,
+                                         &scores->scratch, err)
+               : ICA_OK;
+}
+
 static enum ica_status write_texts(struct ica_embedded_images *images,
-                                   struct ica_describer *describer, struct ica_result *result,
+                                   struct ica_describer_choice choice, struct ica_result *result,
                                    struct ica_error *err)
 {
     struct ica_run_scores *scores = &images->scores;
-    const struct ica_engine *engine = scores->engine;
-    enum ica_status status = describer ? ica_run_scores_update(scores, err) : ICA_OK;
     struct ica_phrase_encoder encoder = {.text = find_text_encoder(images),
-                                         .cache = engine->name_cache,
+                                         .cache = scores->engine->name_cache,
                                          .work.parallel = scores->work.parallel};
     struct ica_describe_means means = {
-        .model = &engine->embedder->model,
-        .own_concepts = &images->own_concepts,
-        .classifier = engine->classifier,
-        .cache = engine->descriptions,
-        .describer = describer,
-        .fallback = engine->describers[0],
+        .naming = {.features = &images->features.view,
+                   .colours = images->features.colours,
+                   .clustering = &result->clustering,
+                   .own = &images->own_concepts,
+                   .language = images->options.language},
+        .describer = choice.describer,
         .pictures = scores->pictures,
-        .scored = scores->rows,
-        .language = images->options.language,
-        .joined_captions = images->options.clustering.strategy == ICA_STRATEGY_POC,
     };
-    means.scored.phrases =
-        (struct ica_phrase_source){encoder.text ? embed_phrases : NULL, &encoder};
-    return status
-               ? status
-               : ica_describe_result(&means, &images->features, scores->work.monitor, result, err);
+    enum ica_status status = ICA_OK;
+    if (choice.kind != ICA_DESCRIBER_NONE) {
+        status = ica_run_scores_update(scores, err);
+        means.naming.scored = scores->rows;
+        means.naming.scored.phrases =
+            (struct ica_phrase_source){encoder.text ? embed_phrases : NULL, &encoder};
+        status = status ? status : complete_scores(scores, choice.kind, &means.naming, err);
+    }
+    (void)snprintf(result->describer, sizeof result->describer, "%s", choice.name);
+    result->language = images->options.language;
+    return status ? status : ica_describe_result(&means, scores->work.monitor, result, err);
 }
 
-static enum ica_status describe(struct ica_embedded_images *images, struct ica_describer *describer,
-                                struct ica_result *result, struct ica_error *err)
+static enum ica_status describe(struct ica_embedded_images *images,
+                                struct ica_describer_choice choice, struct ica_result *result,
+                                struct ica_error *err)
 {
-    enum ica_status status = write_texts(images, describer, result, err);
-    if (status || !describer) {
+    enum ica_status status = write_texts(images, choice, result, err);
+    if (status || choice.kind == ICA_DESCRIBER_NONE) {
         return status;
     }
     status = add_themes(images, result, err);
@@ -152,7 +183,7 @@ static enum ica_status add_subjects(struct ica_embedded_images *images,
     const struct ica_division division = {scores->rows.tree, images->options.language,
                                           origin->aspect, origin->is_aspect_outer};
     struct ica_result named = {.n_images = result->n_images, .clustering = origin->subjects};
-    enum ica_status status = write_texts(images, scores->engine->describers[0], &named, err);
+    enum ica_status status = write_texts(images, ica_concepts_choice, &named, err);
     for (size_t c = 0; c < result->clustering.n_clusters && !status; c++) {
         int32_t subject =
             origin->subjects.memberships[result->clustering.clusters[c].medoid].cluster;
@@ -171,13 +202,15 @@ static enum ica_status tag_images(const struct ica_engine *engine,
                                   const struct ica_run_features *features,
                                   struct ica_result *result, struct ica_error *err)
 {
-    struct ica_describer *describer = engine->describers[0];
-    if (features->view.n_classes == 0 || !describer || !describer->ops->tag) {
+    if (features->view.n_classes == 0 || !engine->taxonomy) {
         return ICA_OK;
     }
     result->tags = ica_array_new(result->n_images, sizeof *result->tags);
-    return result->tags ? describer->ops->tag(describer, &features->view, result->tags, err)
-                        : ica_error_nomem(err, "the tags");
+    if (!result->tags) {
+        return ica_error_nomem(err, "the tags");
+    }
+    ica_image_tags_find(engine->taxonomy, &features->view, result->tags);
+    return ICA_OK;
 }
 
 static void note_describing_time(const struct ica_run *run, struct ica_timings *timings)
@@ -190,7 +223,7 @@ static void note_describing_time(const struct ica_run *run, struct ica_timings *
 static enum ica_status preview(const struct ica_run *run, struct ica_embedded_images *images,
                                struct ica_result *result, struct ica_error *err)
 {
-    enum ica_status status = describe(images, run->context.engine.describers[0], result, err);
+    enum ica_status status = describe(images, ica_concepts_choice, result, err);
     note_describing_time(run, &result->timings);
     status = status ? status : run->preview.show(run->preview.context, result, err);
     free(result->descriptions);
@@ -205,9 +238,8 @@ static enum ica_status name_groups(const struct ica_run *run, struct ica_embedde
                                    const struct ica_group_origin *origin, struct ica_result *result,
                                    struct ica_error *err)
 {
-    struct ica_describer *describer = images->describer;
-    bool is_cascade = describer && strcmp(describer->ops->name, ICA_CASCADE_DESCRIBER) == 0;
-    bool is_captioner = describer && describer->ops->looks_at_pictures && !is_cascade;
+    enum ica_describer_kind kind = images->describer.kind;
+    bool is_cascade = kind == ICA_DESCRIBER_CASCADE;
     enum ica_status status = ICA_OK;
     if (result->descriptions) { /* categories bring their names along */
         (void)snprintf(result->describer, sizeof result->describer, "%s",
@@ -216,14 +248,14 @@ static enum ica_status name_groups(const struct ica_run *run, struct ica_embedde
         status = origin->subjects.n > 0 ? add_subjects(images, origin, result, err) : ICA_OK;
         return status ? status : add_notes_and_covers(&images->scores, result, err);
     }
-    if (run->preview.show && (is_captioner || (is_cascade && !origin->is_default))) {
+    if (run->preview.show &&
+        (kind == ICA_DESCRIBER_CAPTIONS || (is_cascade && !origin->is_default))) {
         status = preview(run, images, result, err);
     }
-    if (!status && describer && (!is_captioner || describer->ops->proposes_phrases) &&
-        !origin->is_default) {
+    if (!status && kind != ICA_DESCRIBER_NONE && !origin->is_default) {
         status = check_groups(images, &result->clustering, err);
     }
-    return status ? status : describe(images, describer, result, err);
+    return status ? status : describe(images, images->describer, result, err);
 }
 
 /* How many more images SigLIP would have seen with the usual describer, and no client to time out.

@@ -39,7 +39,7 @@ struct pass_task {
 
 size_t ica_run_scores_budget(const struct ica_engine *engine, struct ica_grouping_options options)
 {
-    struct ica_describer *describer = NULL;
+    struct ica_describer_choice describer = {0};
     const struct ica_vocabulary *vocabulary = NULL;
     if (ica_engine_settle_options(engine, &options, &describer, NULL) ||
         options.effort == ICA_EFFORT_QUICK || !ica_engine_has_siglip(engine) ||
@@ -53,14 +53,14 @@ size_t ica_run_scores_budget(const struct ica_engine *engine, struct ica_groupin
 size_t ica_run_scores_shared_budget(const struct ica_engine *engine,
                                     struct ica_grouping_options options)
 {
-    struct ica_describer *describer = NULL;
+    struct ica_describer_choice describer = {0};
     size_t budget = ica_run_scores_budget(engine, options);
     if (budget == 0 || ica_engine_settle_options(engine, &options, &describer, NULL)) {
         return 0;
     }
     const struct ica_model *model = &engine->embedder->model;
     const struct ica_model *siglip = ica_second_embedder_model(engine->siglip);
-    bool is_cascade = describer && strcmp(describer->ops->name, ICA_CASCADE_DESCRIBER) == 0;
+    bool is_cascade = describer.kind == ICA_DESCRIBER_CASCADE;
     bool sees_all = options.clustering.strategy == ICA_STRATEGY_AUTO ||
                     ica_grouping_has_categories(&options) ||
                     (is_cascade && options.effort == ICA_EFFORT_BEST);

@@ -5,7 +5,7 @@
 
 #include "application/runs/run.h"
 #include "application/runs/run_features.h"
-#include "domain/description/concept_text.h"
+#include "domain/description/describe_groups.h"
 
 /* Starts all zero. */
 struct ica_run_scores {

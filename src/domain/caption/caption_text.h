@@ -16,15 +16,6 @@
  * left. */
 void ica_caption_text_clean(const char *said, size_t size, char out[ICA_MAX_DESCRIPTION]);
 
-/* ---- Combining captions (caption_phrase.c) ----
- * Combines the captions of some of a cluster's pictures into one description. */
-
-#define ICA_CAPTION_SEPARATOR " / "
-
-/* Write all captions, separated by " / ": as the proof of concept described a cluster. At most
- * `size` - 1 bytes, cut after a word. */
-void ica_captions_join(const char *const captions[], size_t n, char *text, size_t size);
-
 /* ---- Shared phrase (shared_phrase.c) ----
  * A short noun phrase for what the English captions of a group's pictures have in common. */
 

@@ -9,7 +9,7 @@
 
 #include "domain/events/occasions.h"
 
-#define ICA_MAX_DESCRIPTION 320 /* bytes; fits the captions of three pictures */
+#define ICA_MAX_DESCRIPTION 320 /* bytes with the final 0 */
 #define ICA_MAX_EVIDENCE    5
 #define ICA_MAX_NOTE        200
 #define ICA_MAX_SUBJECT     64
@@ -23,6 +23,14 @@
 struct ica_evidence {
     char concept[64]; /* in the singular: "running shoe" */
     double weight;    /* support in the cluster, [0, 1] */
+};
+
+/* What a describer (ports/describer.h) proposes for one cluster. */
+struct ica_group_caption {
+    char text[ICA_MAX_DESCRIPTION]; /* "" if it has nothing to say */
+    char note[ICA_MAX_NOTE];        /* then the reason, as a full sentence */
+    double score;                   /* support of the text in the cluster, [0, 1]; 0 if unknown */
+    bool is_guess; /* from a small model, so it is English and must beat the vocabulary's names */
 };
 
 struct ica_description {

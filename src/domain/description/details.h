@@ -3,27 +3,28 @@
 #ifndef ICA_DOMAIN_DESCRIPTION_DETAILS_H
 #define ICA_DOMAIN_DESCRIPTION_DETAILS_H
 
-#include "domain/description/draft.h"
-#include "domain/description/zero_shot/true_names.h"
+#include "domain/description/phrase_fit.h"
 
-/* A group while it is described. */
-struct ica_named_group {
-    const struct ica_tested_members *members;
-    struct ica_candidate candidates[ICA_MAX_CANDIDATES];
-    size_t n_candidates;
-    struct ica_draft draft;
-    size_t colour; /* that of nearly all members, said or not; or ICA_NO_COLOUR */
-    bool shows_people;
-    bool is_estimate;
-    bool is_fixed; /* its text does not come from its draft */
-    bool is_named_by_user;
-    bool is_labelled; /* its name is given, but may get details */
+/* The groups that have one text; it may be a single group. */
+struct ica_namesakes {
+    const size_t *groups;
+    size_t n;
+    size_t n_images;
 };
 
-/* Improve the drafts and texts of the groups that SigLIP has seen; both arrays have one entry per
- * cluster. If the text encoder fails, this goes on without it. ICA_ECANCELLED, ICA_ENOMEM. */
-enum ica_status ica_details_add(const struct ica_naming_input *input,
-                                struct ica_named_group groups[], const struct ica_monitor *monitor,
-                                struct ica_description out[], struct ica_error *err) ICA_MUST_CHECK;
+struct ica_detailer {
+    struct ica_phrase_judge judge; /* to be cleared */
+    size_t budget;                 /* of phrases to encode; 0 without a text encoder */
+    float *sum;                    /* of the namesakes' means */
+    size_t n_done;
+};
+
+/* Its arrays belong to the naming's scratch, which may fail. The input must allow a judge. */
+struct ica_detailer ica_detailer_new(struct ica_naming *naming);
+
+/* Try one more detail for each of the groups that SigLIP has seen. If the text encoder fails, this
+ * goes on without it. ICA_ECANCELLED, ICA_ENOMEM. */
+enum ica_status ica_details_add(struct ica_detailer *self, struct ica_namesakes same,
+                                struct ica_error *err) ICA_MUST_CHECK;
 
 #endif

@@ -36,34 +36,6 @@ static void append(struct ica_description *description, const char *suffix)
     (void)snprintf(description->text + used, sizeof description->text - used, "%s", suffix);
 }
 
-enum ica_status ica_texts_add_hints(struct ica_description *descriptions,
-                                    const struct ica_description *hints, size_t n,
-                                    struct ica_error *err)
-{
-    struct ica_scratch scratch = {0};
-    const size_t *order = ica_index_order(n, compare, descriptions, &scratch);
-    enum ica_status status = order ? ICA_OK : ica_error_nomem(err, "the descriptions");
-    for (size_t start = 0, end; start < n && !status; start = end) {
-        end = end_of_run(descriptions, order, start, n);
-        bool differ = false;
-        for (size_t k = start + 1; k < end; k++) {
-            differ |= compare(hints, order[start], order[k]) != 0;
-        }
-        for (size_t k = start; k < end && differ; k++) {
-            struct ica_description *description = &descriptions[order[k]];
-            const char *hint = hints[order[k]].text;
-            if (description->text[0] && hint[0] && strcmp(description->text, hint) != 0) {
-                char suffix[ICA_MAX_DESCRIPTION / 2];
-                int shown = (int)ica_text_cut(hint, sizeof suffix - sizeof " ()");
-                (void)snprintf(suffix, sizeof suffix, " (%.*s)", shown, hint);
-                append(description, suffix);
-            }
-        }
-    }
-    ica_scratch_clear(&scratch);
-    return status;
-}
-
 /* The texts as they were when numbering began. */
 struct snapshot {
     const char (*texts)[ICA_MAX_DESCRIPTION]; /* sorted */

@@ -8,13 +8,6 @@
 #include "base/error.h"
 #include "domain/description/description.h"
 
-/* Where some of the `n` descriptions are equal, append their `hints`, which are alternative texts
- * for the same clusters: "a pair of shoes (black shoes)". Where the hints are equal too, nothing
- * changes. Fails with ICA_ENOMEM. */
-enum ica_status ica_texts_add_hints(struct ica_description *descriptions,
-                                    const struct ica_description *hints, size_t n,
-                                    struct ica_error *err) ICA_MUST_CHECK;
-
 /* Append a number to each but the first of equal texts, in the order of the descriptions: "dogs",
  * "dogs (2)". Afterwards all texts differ, except empty ones. Fails with ICA_ENOMEM. */
 enum ica_status ica_texts_number(struct ica_description *descriptions, size_t n,

@@ -124,25 +124,18 @@ static void put_name(struct writer *self, char text[ICA_MAX_DESCRIPTION], uint16
     put(text, name ? name->phrases[self->language] : "");
 }
 
-void ica_draft_write(const struct ica_scored_rows *names, enum ica_language language,
+void ica_draft_write(const struct ica_name_tree *tree, enum ica_language language,
                      struct ica_draft draft, char *text, size_t size)
 {
-    const struct ica_name_tree *tree = names->tree;
     struct writer self = {tree, language, .draft = draft};
     char whole[ICA_MAX_DESCRIPTION] = "";
     if (draft.n_details == ICA_MAX_DETAILS && draft.details[0] > draft.details[1]) {
         self.draft.details[0] = draft.details[1];
         self.draft.details[1] = draft.details[0];
     }
-    bool is_preferred = draft.name != ICA_NO_NAME && draft.name >= tree->n_names;
-    if (is_preferred) {
-        put(whole, names->preferred.texts[draft.name - tree->n_names]);
-        append(whole, ",", draft.second != ICA_NO_NAME);
-    } else {
-        put_name(&self, whole, draft.name, false);
-    }
+    put_name(&self, whole, draft.name, false);
     if (draft.second != ICA_NO_NAME) {
-        put_name(&self, whole, draft.second, !is_preferred);
+        put_name(&self, whole, draft.second, true);
     }
     (void)snprintf(text, size, "%.*s", (int)ica_text_cut(whole, size - 1), whole);
 }

@@ -3,16 +3,16 @@
 #ifndef ICA_DOMAIN_DESCRIPTION_DRAFT_H
 #define ICA_DOMAIN_DESCRIPTION_DRAFT_H
 
-#include "domain/description/concept_text.h"
+#include "domain/description/colours/colour_shares.h"
+#include "domain/description/description.h"
 #include "domain/description/words/facets.h"
 
 #define ICA_NO_COLOUR   ICA_COLOUR_COUNT
 #define ICA_MAX_DETAILS 2 /* the colour counts as one */
 
 struct ica_draft {
-    uint16_t name;   /* as in a candidate (true_names.h); ICA_NO_NAME for "pictures" */
-    uint16_t second; /* the other name of a mixed group, what qualifies a preferred name, or
-                        ICA_NO_NAME */
+    uint16_t name;   /* ICA_NO_NAME for "pictures" */
+    uint16_t second; /* the other name of a mixed group, or ICA_NO_NAME */
     size_t colour;   /* an enum ica_colour_term, or ICA_NO_COLOUR */
     const struct ica_detail *details[ICA_MAX_DETAILS];
     size_t n_details;
@@ -22,7 +22,7 @@ struct ica_draft {
 };
 
 /* Words that do not fit into `size` bytes are cut off. */
-void ica_draft_write(const struct ica_scored_rows *names, enum ica_language language,
+void ica_draft_write(const struct ica_name_tree *tree, enum ica_language language,
                      struct ica_draft draft, char *text, size_t size);
 
 #endif

@@ -3,7 +3,7 @@
 #ifndef ICA_DOMAIN_DESCRIPTION_GROUP_FACTS_H
 #define ICA_DOMAIN_DESCRIPTION_GROUP_FACTS_H
 
-#include "domain/description/concept_text.h"
+#include "domain/description/describe_groups.h"
 
 enum ica_fact { ICA_FACT_WORDS, ICA_FACT_TOWN, ICA_FACT_DATES, ICA_FACT_COUNT };
 

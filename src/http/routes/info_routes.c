@@ -26,10 +26,11 @@ static json_t *choices(const char *field)
 static json_t *describers(const struct ica_engine *engine)
 {
     json_t *list = json_array();
-    for (struct ica_describer *const *describer = engine->describers; *describer; describer++) {
-        ica_json_add(&list, json_string((*describer)->ops->name));
+    struct ica_describer_choice choices[ICA_MAX_DESCRIBER_CHOICES];
+    size_t n = ica_engine_list_describers(engine, choices);
+    for (size_t i = 0; i < n; i++) {
+        ica_json_add(&list, json_string(choices[i].name));
     }
-    ica_json_add(&list, json_string(ICA_NO_DESCRIBER));
     return list;
 }
 
@@ -95,15 +96,14 @@ static json_t *limits(const struct ica_http_service *service)
 static json_t *defaults(const struct ica_engine *engine,
                         const struct ica_grouping_options *grouping)
 {
-    struct ica_describer *describer = NULL;
+    struct ica_describer_choice describer = {0};
     if (ica_engine_find_describer(engine, &engine->embedder->model, grouping->describer, &describer,
                                   NULL)) {
         return NULL; /* its name was checked when the server was opened */
     }
     return json_pack("{s:s, s:s, s:s}", "strategy",
-                     ica_strategy_name(grouping->clustering.strategy), "describer",
-                     describer ? describer->ops->name : ICA_NO_DESCRIBER, "language",
-                     ica_language_code(grouping->language));
+                     ica_strategy_name(grouping->clustering.strategy), "describer", describer.name,
+                     "language", ica_language_code(grouping->language));
 }
 
 enum MHD_Result ica_http_info_reply(struct ica_http_request *request)

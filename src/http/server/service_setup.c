@@ -142,7 +142,7 @@ enum ica_status ica_http_service_open(struct ica_http_service *service,
                                       const struct ica_engine *engine,
                                       const struct ica_report *json, struct ica_error *err)
 {
-    struct ica_describer *describer;
+    struct ica_describer_choice describer;
     enum ica_status status = check_config(config, err);
     if (!status) {
         status = ica_engine_find_describer(engine, &engine->embedder->model,

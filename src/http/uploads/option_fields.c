@@ -75,9 +75,11 @@ const struct ica_option *ica_http_field_find(struct ica_slice name)
 
 static bool has_describer(const struct ica_engine *engine, const char *name)
 {
-    bool found = strcmp(name, ICA_NO_DESCRIBER) == 0 || strcmp(name, ICA_AUTO_DESCRIBER) == 0;
-    for (struct ica_describer *const *d = engine->describers; *d && !found; d++) {
-        found = strcmp(name, (*d)->ops->name) == 0;
+    struct ica_describer_choice choices[ICA_MAX_DESCRIBER_CHOICES];
+    size_t n = ica_engine_list_describers(engine, choices);
+    bool found = strcmp(name, ICA_AUTO_DESCRIBER) == 0;
+    for (size_t i = 0; i < n && !found; i++) {
+        found = strcmp(name, choices[i].name) == 0;
     }
     return found;
 }
@@ -161,10 +163,11 @@ static void list_models(const struct ica_engine *engine, char *text)
 
 static void list_describers(const struct ica_engine *engine, char *text)
 {
-    for (struct ica_describer *const *d = engine->describers; *d; d++) {
-        list_name(text, (*d)->ops->name);
+    struct ica_describer_choice choices[ICA_MAX_DESCRIBER_CHOICES];
+    size_t n = ica_engine_list_describers(engine, choices);
+    for (size_t i = 0; i < n; i++) {
+        list_name(text, choices[i].name);
     }
-    list_name(text, ICA_NO_DESCRIBER);
     list_name(text, ICA_AUTO_DESCRIBER);
 }
 

@@ -72,13 +72,15 @@ static void open_spool(struct ica_http_upload *upload)
 {
     const struct ica_http_service *service = upload->service;
     bool may_look = may_classify(upload); /* looks at the representatives */
-    struct ica_describer *usual = NULL;
-    if (ica_engine_find_describer(&service->engine, &service->engine.embedder->model,
-                                  service->config.grouping.describer, &usual, NULL) != ICA_OK) {
-        usual = NULL;
+    struct ica_describer_choice usual = {0};
+    if (!ica_engine_find_describer(&service->engine, &service->engine.embedder->model,
+                                   service->config.grouping.describer, &usual, NULL)) {
+        may_look |= ica_describer_needs_files(usual);
     }
-    for (struct ica_describer *const *d = service->engine.describers; *d; d++) {
-        may_look |= (upload->form.has_options || *d == usual) && (*d)->ops->looks_at_pictures;
+    struct ica_describer_choice choices[ICA_MAX_DESCRIBER_CHOICES];
+    size_t n = ica_engine_list_describers(&service->engine, choices);
+    for (size_t i = 0; i < n && upload->form.has_options; i++) {
+        may_look |= ica_describer_needs_files(choices[i]);
     }
     struct ica_error error = {0};
     upload->keeps_all_files = may_look;

@@ -70,12 +70,10 @@ static enum ica_status write_report(const struct ica_result *result,
 }
 
 const struct ica_report served_report = {.name = "test", .write = write_report};
-static struct ica_describer *const no_describers[] = {NULL};
 struct ica_engine served_engine = {
     .decoder = &decoder,
     .embedder = &embedder,
     .clock = &ica_system_clock,
-    .describers = no_describers,
 };
 
 static struct ica_server_state state;

@@ -48,7 +48,7 @@ struct run {
     const struct ica_caption_settings *settings;
     const struct ica_describe_request *request;
     const struct ica_monitor *monitor;
-    struct ica_description *out;
+    struct ica_group_caption *out;
     struct ica_client client;
     struct slot slots[ICA_MAX_OPENAI_PARALLEL];
     size_t n_begun; /* clusters that a slot was given */
@@ -456,7 +456,7 @@ static enum ica_status work(struct run *run, struct ica_error *err)
 
 enum ica_status ica_caption_run(const struct ica_caption_settings *settings,
                                 const struct ica_describe_request *request,
-                                const struct ica_monitor *monitor, struct ica_description *out,
+                                const struct ica_monitor *monitor, struct ica_group_caption *out,
                                 struct ica_error *err)
 {
     struct run *run = calloc(1, sizeof *run);

@@ -17,7 +17,7 @@ struct ica_caption_settings {
  * ICA_ECANCELLED or ICA_ENOMEM. */
 enum ica_status ica_caption_run(const struct ica_caption_settings *settings,
                                 const struct ica_describe_request *request,
-                                const struct ica_monitor *monitor, struct ica_description *out,
+                                const struct ica_monitor *monitor, struct ica_group_caption *out,
                                 struct ica_error *err) ICA_MUST_CHECK;
 
 #endif

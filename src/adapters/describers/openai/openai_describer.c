@@ -29,7 +29,7 @@ struct openai_describer {
 
 static enum ica_status describe(struct ica_describer *self,
                                 const struct ica_describe_request *request,
-                                const struct ica_monitor *monitor, struct ica_description *out,
+                                const struct ica_monitor *monitor, struct ica_group_caption *out,
                                 struct ica_error *err)
 {
     const struct openai_describer *describer = (const struct openai_describer *)self;
@@ -56,7 +56,6 @@ static void destroy(struct ica_describer *self)
 
 static const struct ica_describer_ops ops = {
     .name = ICA_OPENAI_DESCRIBER,
-    .looks_at_pictures = true,
     .describe = describe,
     .destroy = destroy,
 };

@@ -15,7 +15,7 @@
 struct entry {
     struct ica_description_key key;
     uint64_t used; /* when last; 0 = the entry is empty */
-    struct ica_description description;
+    struct ica_group_caption description;
 };
 
 struct description_memory {
@@ -46,7 +46,7 @@ static struct entry *find_entry(struct entry *set, const struct ica_description_
 }
 
 static bool find(struct ica_description_cache *self, const struct ica_description_key *key,
-                 struct ica_description *out)
+                 struct ica_group_caption *out)
 {
     struct description_memory *memory = (struct description_memory *)self;
     (void)pthread_mutex_lock(&memory->mutex);
@@ -60,7 +60,7 @@ static bool find(struct ica_description_cache *self, const struct ica_descriptio
 }
 
 static void keep(struct ica_description_cache *self, const struct ica_description_key *key,
-                 const struct ica_description *description)
+                 const struct ica_group_caption *description)
 {
     struct description_memory *memory = (struct description_memory *)self;
     (void)pthread_mutex_lock(&memory->mutex);

@@ -447,7 +447,7 @@ static enum ica_status name_groups_of(struct pass *pass, struct naming *naming,
 {
     const struct ica_collections_config *config = ica_collections_config(pass->collections);
     struct ica_grouping_options *options = &naming->run.options;
-    struct ica_describer *describer = NULL;
+    struct ica_describer_choice describer = {0};
     enum ica_status status = ica_grouping_settings_read(ica_buffer_text(&naming->states.settings),
                                                         &config->grouping, options, err);
     /* Categories have fixed texts. A group that a user adds to them is named by its subject. */
@@ -458,12 +458,12 @@ static enum ica_status name_groups_of(struct pass *pass, struct naming *naming,
     /* This process may lack the grouping's describer: the quick one stands in. */
     bool is_missing = ica_engine_find_describer(config->engine, &config->engine->embedder->model,
                                                 options->describer, &describer, NULL) != ICA_OK;
-    bool is_slow = !is_missing && describer && describer->ops->looks_at_pictures;
+    bool is_slow = ica_describer_needs_files(describer);
     if (pass->origin == ICA_TEXT_FINAL) {
         return is_slow ? name_due_groups(pass, naming, err) : ICA_OK;
     }
     if (is_missing || is_slow) {
-        options->describer = config->engine->describers[0]->ops->name;
+        options->describer = ICA_CONCEPTS_DESCRIBER;
         options->effort = ICA_EFFORT_QUICK;
     }
     status = name_due_groups(pass, naming, err);

@@ -96,7 +96,7 @@ static enum ica_status read_options(struct grower *self, struct ica_error *err)
 {
     const struct ica_collections_config *config = ica_collections_config(self->collections);
     struct ica_grouping_options *options = &self->options;
-    struct ica_describer *describer = NULL;
+    struct ica_describer_choice describer = {0};
     enum ica_status status =
         ica_grouping_settings_read(self->old->settings, &config->grouping, options, err);
     if (!status && (options->clustering.strategy != ICA_STRATEGY_AUTO ||

@@ -300,7 +300,7 @@ static enum ica_status assign_group_ids(struct update *update, const struct ica_
 static enum ica_status choose_describer(struct update *update, const struct ica_engine *engine,
                                         struct ica_grouping_options *options, struct ica_error *err)
 {
-    struct ica_describer *describer = NULL;
+    struct ica_describer_choice describer = {0};
     const struct ica_vocabulary *vocabulary = NULL;
     char model[ICA_MAX_MODEL_NAME];
     enum ica_status status = ica_engine_settle_options(engine, options, &describer, err);
@@ -313,7 +313,7 @@ static enum ica_status choose_describer(struct update *update, const struct ica_
         status = ica_vocabulary_get(engine->vocabulary, &vocabulary, err);
     }
     bool is_auto = options->clustering.strategy == ICA_STRATEGY_AUTO;
-    bool is_slow = describer && describer->ops->looks_at_pictures;
+    bool is_slow = ica_describer_needs_files(describer);
     bool is_siglip = vocabulary && ica_vocabulary_fits(vocabulary, &engine->embedder->model);
     ica_grouping_settings_model(update->out.settings, model);
     bool is_default = vocabulary && !*model &&
@@ -323,13 +323,12 @@ static enum ica_status choose_describer(struct update *update, const struct ica_
      * like those of any other grouping, unless their describer needs that model's text encoder. */
     update->is_described = !*model || (is_siglip && is_auto) ||
                            strcmp(options->describer, ICA_ZERO_SHOT_DESCRIBER) == 0;
-    update->is_final = !is_slow || (is_auto && describer->ops->compares_clusters);
+    update->is_final = !is_slow || (is_auto && describer.kind == ICA_DESCRIBER_CASCADE);
     update->follows_siglip = is_auto && !*model && update->is_final;
     update->origin =
         update->is_final && (is_slow || (is_siglip && is_auto)) ? ICA_TEXT_FINAL : ICA_TEXT_QUICK;
     if (!update->is_described || !update->is_final) {
-        options->describer =
-            update->is_described ? engine->describers[0]->ops->name : ICA_NO_DESCRIBER;
+        options->describer = update->is_described ? ICA_CONCEPTS_DESCRIBER : ICA_NO_DESCRIBER;
         options->effort = update->is_described && is_auto ? options->effort : ICA_EFFORT_QUICK;
     }
     return status;

@@ -192,9 +192,8 @@ static void write_tags(const struct ica_image_tags *tags, char text[MAX_TAGS_BYT
 /* Tag each image, if the model has classes and the engine has names for them. */
 static enum ica_status tag(struct chunk *chunk, struct ica_error *err)
 {
-    struct ica_describer *describer = chunk->engine->describers[0];
     size_t n_classes = chunk->model->n_classes;
-    if (n_classes == 0 || !describer || !describer->ops->tag) {
+    if (n_classes == 0 || !chunk->engine->taxonomy) {
         return ICA_OK;
     }
     float *probabilities = ica_array_new(chunk->n * n_classes, sizeof *probabilities);
@@ -213,7 +212,7 @@ static enum ica_status tag(struct chunk *chunk, struct ica_error *err)
         }
     }
     if (!status && features.n > 0) {
-        status = describer->ops->tag(describer, &features, tags, err);
+        ica_image_tags_find(chunk->engine->taxonomy, &features, tags);
     }
     for (size_t i = 0; i < features.n && !status; i++) {
         write_tags(&tags[i], chunk->slots[rows[i]].tags);

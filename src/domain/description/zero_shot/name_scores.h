@@ -11,7 +11,7 @@
 #include "domain/features.h"
 
 #define ICA_MAX_SCORED_NAMES 40
-#define ICA_MAX_PREFERRED    4
+#define ICA_MAX_PREFERRED    5
 #define ICA_LOGIT_PER_COSINE 100.0 /* about SigLIP's own scale */
 
 /* The user's own vocabulary. */

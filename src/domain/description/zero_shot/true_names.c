@@ -17,19 +17,17 @@
 
 #include "base/top_k.h"
 
-#define MIN_FIT               0.2 /* a member agrees with this support, relative to its best name's */
-#define MIN_CHANCE            0.3  /* a likelier parent wins unless it says much less */
-#define GUESS_REWARD          0.25 /* for a name that is more likely false than true */
-#define WHOLE_WEIGHT          6    /* the weight of the mean embedding, per member in it */
-#define SMOOTHING             0.01 /* keeps the log-odds of a share finite */
-#define MIN_PREFERRED_SUPPORT 0.3
-#define CONTRAST_POWER        0.4
-#define SCENE_WEIGHT          0.4 /* people would rather name a group's activity than its setting */
-#define BREED_WEIGHT          2.0 /* an image's scores limit the lead of its breed */
-#define RARE_REWARD           1.5 /* a species or model, over its parent; not for one photo or a pet */
-#define PREFERRED_REWARD      10.0
-#define MIN_PART              0.25 /* the share of the members that each of two names needs for itself */
-#define PAIR_REWARD           0.8
+#define MIN_FIT        0.2  /* a member agrees with this support, relative to its best name's */
+#define MIN_CHANCE     0.3  /* a likelier parent wins unless it says much less */
+#define GUESS_REWARD   0.25 /* for a name that is more likely false than true */
+#define WHOLE_WEIGHT   6    /* the weight of the mean embedding, per member in it */
+#define SMOOTHING      0.01 /* keeps the log-odds of a share finite */
+#define CONTRAST_POWER 0.4
+#define SCENE_WEIGHT   0.4  /* people would rather name a group's activity than its setting */
+#define BREED_WEIGHT   2.0  /* an image's scores limit the lead of its breed */
+#define RARE_REWARD    1.5  /* a species or model, over its parent; not for one photo or a pet */
+#define MIN_PART       0.25 /* the share of the members that each of two names needs for itself */
+#define PAIR_REWARD    0.8
 
 /* A logistic regression on ica_name_features(), from tools/training/fit_names.py: for SigLIP's
  * embeddings, and for estimates of them. */
@@ -122,14 +120,21 @@ int ica_candidates_by_worth(const void *left, const void *right)
 {
     const struct ica_candidate *a = left;
     const struct ica_candidate *b = right;
-    return a->worth != b->worth ? (a->worth > b->worth ? -1 : 1) : (int)a->name - (int)b->name;
+    if (a->worth != b->worth) {
+        return a->worth > b->worth ? -1 : 1;
+    }
+    return a->phrase && b->phrase ? strcmp(a->phrase, b->phrase) : (int)a->name - (int)b->name;
 }
 
-static int best_first(const void *left, const void *right)
+int ica_candidates_best_first(const void *left, const void *right)
 {
     const struct ica_candidate *a = left;
     const struct ica_candidate *b = right;
-    return a->is_true != b->is_true ? b->is_true - a->is_true : ica_candidates_by_worth(a, b);
+    if (a->is_true != b->is_true) {
+        return b->is_true - a->is_true;
+    }
+    return a->proposer != b->proposer ? (int)b->proposer - (int)a->proposer
+                                      : ica_candidates_by_worth(a, b);
 }
 
 void ica_name_features(const struct ica_name_tester *tester,
@@ -223,45 +228,19 @@ static struct ica_candidate find_pair(const struct ica_name_tester *tester,
             const struct ica_candidate pair = judge(
                 tester, members, (struct ica_candidate){a->name, b->name, true, .support = support},
                 PAIR_REWARD * value);
-            best = best_first(&pair, &best) < 0 ? pair : best;
+            best = ica_candidates_best_first(&pair, &best) < 0 ? pair : best;
         }
     }
     return best;
-}
-
-/* Offer each of the user's names once, with its mean share over the members. */
-static void offer_preferred(const struct ica_name_tree *tree,
-                            const struct ica_tested_members *members, struct ica_top_k *top)
-{
-    size_t n = members->n * ICA_MAX_PREFERRED;
-    for (size_t i = 0; i < n; i++) {
-        const struct ica_preferred_share *own =
-            &members->scores[i % members->n]->preferred[i / members->n];
-        double support = 0;
-        bool is_first = own->share > 0;
-        for (size_t k = 0; k < n && is_first; k++) {
-            const struct ica_preferred_share *other =
-                &members->scores[k % members->n]->preferred[k / members->n];
-            if (other->name == own->name && other->share > 0) {
-                support += (double)other->share / (double)members->n;
-                is_first = k >= i;
-            }
-        }
-        if (is_first) {
-            ica_top_k_offer(top,
-                            &(struct ica_candidate){(uint16_t)(tree->n_names + own->name),
-                                                    ICA_NO_NAME, support >= MIN_PREFERRED_SUPPORT,
-                                                    support, .worth = PREFERRED_REWARD * support});
-        }
-    }
 }
 
 static size_t rank(struct ica_name_tester *tester, const struct ica_tested_members *members,
                    struct ica_candidate out[ICA_MAX_CANDIDATES])
 {
     struct ica_candidate nouns[ICA_MAX_CANDIDATES];
-    struct ica_top_k top_nouns = {nouns, 0, ICA_MAX_CANDIDATES, sizeof *nouns, best_first};
-    struct ica_top_k top = {out, 0, ICA_MAX_CANDIDATES, sizeof *out, best_first};
+    struct ica_top_k top_nouns = {nouns, 0, ICA_MAX_CANDIDATES, sizeof *nouns,
+                                  ica_candidates_best_first};
+    struct ica_top_k top = {out, 0, ICA_MAX_CANDIDATES, sizeof *out, ica_candidates_best_first};
     pool_evidence(tester, members);
     find_agreeing(tester, members);
     for (size_t i = 0; i < tester->group.n; i++) {
@@ -283,7 +262,6 @@ static size_t rank(struct ica_name_tester *tester, const struct ica_tested_membe
     if (pair.is_true) {
         ica_top_k_offer(&top, &pair);
     }
-    offer_preferred(tester->tree, members, &top);
     ica_top_k_sort(&top);
     return top.n;
 }

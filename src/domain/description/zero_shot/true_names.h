@@ -7,17 +7,33 @@
 
 #define ICA_MAX_CANDIDATES 12
 
+/* Where a candidate comes from, the least trusted first. */
+enum ica_proposer {
+    ICA_PROPOSER_VOCABULARY,
+    ICA_PROPOSER_SORTING,   /* the name that the images were sorted under */
+    ICA_PROPOSER_CAPTIONER, /* a describer's guess */
+    ICA_PROPOSER_USER,      /* the user's list of names */
+    ICA_PROPOSER_EXAMPLES,  /* a name that the user has taught */
+    ICA_PROPOSER_DESCRIBER,
+};
+
+/* Something that a group might be called: one or two names of the tree, or else a phrase. */
 struct ica_candidate {
-    uint16_t name;   /* an index into the tree's names, followed by the user's preferred ones */
+    uint16_t name;
     uint16_t second; /* the other name of a mixed group, or ICA_NO_NAME */
     bool is_true;    /* if not, it is only worth suggesting */
     double support;
     double worth;
-    double chance; /* the probability that the name is true of the group */
+    double chance;      /* the probability that a name of the vocabulary is true of the group */
+    const char *phrase; /* borrowed */
+    enum ica_proposer proposer;
 };
 
 /* For qsort(): the highest worth first. */
 int ica_candidates_by_worth(const void *left, const void *right);
+
+/* For qsort(): the true ones first, then by proposer, then by worth. */
+int ica_candidates_best_first(const void *left, const void *right);
 
 /* Working memory for one thread. */
 struct ica_name_tester {

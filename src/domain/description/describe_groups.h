@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Texts for the clusters of one result: what each shows, and what sets it apart from the others. */
-#ifndef ICA_DOMAIN_DESCRIPTION_CONCEPT_TEXT_H
-#define ICA_DOMAIN_DESCRIPTION_CONCEPT_TEXT_H
+#ifndef ICA_DOMAIN_DESCRIPTION_DESCRIBE_GROUPS_H
+#define ICA_DOMAIN_DESCRIPTION_DESCRIBE_GROUPS_H
 
 #include "base/error.h"
 #include "base/parallel.h"
@@ -36,8 +36,6 @@ struct ica_scored_rows {
     const size_t *sorted_sizes;
     const float *const *siglip;       /* an image's SigLIP embedding or NULL; may be NULL itself */
     struct ica_phrase_source phrases; /* all zero: only shipped embeddings judge the details */
-    /* per cluster, an English caption that may replace its text, or ""; may be NULL */
-    const struct ica_description *captions;
 };
 
 /* Everything is borrowed; arrays have one entry per row of `features`. */
@@ -45,19 +43,18 @@ struct ica_naming_input {
     const struct ica_features *features;
     const struct ica_colour_shares *colours;
     const struct ica_clustering *clustering;
-    /* user-taught concepts, which take precedence; may be NULL */
-    const struct ica_own_concepts *own;
+    const struct ica_own_concepts *own; /* the names that the user has taught; may be NULL */
     /* The tree is required. Without scores, the features' classes are named, or else colours. */
     struct ica_scored_rows scored;
+    const struct ica_group_caption *captions; /* a describer's, one per cluster; may be NULL */
     enum ica_language language;
 };
 
 /* Fill `out`, one description per cluster, in their order. No two texts are equal, unless the
  * features have captures: events get a subject and an occasion instead. `monitor` may be NULL.
  * ICA_ECANCELLED, ICA_ENOMEM, ICA_EMODEL (the classes are not those of the tree). */
-enum ica_status ica_concept_text_describe(const struct ica_naming_input *input,
-                                          const struct ica_monitor *monitor,
-                                          struct ica_description *out,
-                                          struct ica_error *err) ICA_MUST_CHECK;
+enum ica_status ica_describe_groups(const struct ica_naming_input *input,
+                                    const struct ica_monitor *monitor, struct ica_description *out,
+                                    struct ica_error *err) ICA_MUST_CHECK;
 
 #endif

@@ -1,14 +1,18 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Groups are described in words that the model's own text tower reads. The model here is made for
- * the test: its text tower points a word in the direction of the word's last letter, a to d. */
+/* Names for the groups of a model that the vocabulary does not fit. The model here is made for the
+ * test: its text tower points a word in the direction of the word's last letter, a to d. */
 #include "support/cmocka_all.h"
 
 #include <stdlib.h>
 #include <string.h>
 
 #include "adapters/system/system_clock/system_clock.h"
-#include "application/describing/describers.h"
+#include "application/describing/other_model_scores.h"
+#include "application/describing/phrase_vectors.h"
 #include "domain/stages.h"
+#include "support/memory_embedder.h"
+#include "support/serial_executor.h"
+#include "support/shipped_vocabulary.h"
 #include "support/test_monitor.h"
 
 #define DIM 4
@@ -109,51 +113,23 @@ static enum ica_status open_tokenizer(struct ica_tokenizer **out, const char *pa
     return ICA_OK;
 }
 
-/* ---- A describer of concepts that says which class is the most probable ----------------------
- */
-
-static enum ica_status describe_class(struct ica_describer *self,
-                                      const struct ica_describe_request *request,
-                                      const struct ica_monitor *monitor,
-                                      struct ica_description *out, struct ica_error *err)
-{
-    (void)self;
-    (void)monitor;
-    (void)err;
-    for (size_t c = 0; c < request->clustering->n_clusters; c++) {
-        const struct ica_features *features = request->features;
-        const float *p =
-            features->probabilities + request->clustering->clusters[c].medoid * features->n_classes;
-        size_t best = 0;
-        for (size_t k = 1; k < features->n_classes; k++) {
-            best = p[k] > p[best] ? k : best;
-        }
-        (void)snprintf(out[c].text, sizeof out[c].text, "class %zu", best);
-    }
-    return ICA_OK;
-}
-
-static const struct ica_describer_ops concepts_ops = {.name = "concepts",
-                                                      .describe = describe_class};
-static struct ica_describer concepts = {.ops = &concepts_ops};
-
 /* ---- The tests --------------------------------------------------------------------------------
  */
 
 struct fixture {
-    struct ica_catalogue_entry entries[2];
+    struct ica_catalogue_entry entries[1];
     struct ica_model_catalogue catalogue;
     struct ica_model_set *models;
-    struct ica_phrases classes;
     struct ica_phrases phrases;
-    struct ica_describer *describer;
+    struct ica_embedder embedder;
+    struct ica_engine engine;
     float embeddings[N * DIM];
     struct ica_colour_shares colours[N];
     size_t rows[N];
     struct ica_cluster clusters[3];
     struct ica_features features;
     struct ica_clustering clustering;
-    struct ica_describe_request request;
+    struct ica_description out[3];
 };
 
 static void open_models(struct fixture *f, bool is_32_bit)
@@ -168,9 +144,7 @@ static void open_models(struct fixture *f, bool is_32_bit)
         .tokenizer_path = (char *)"tokenizer.json",
         .installed = true,
     };
-    f->entries[1] = (struct ica_catalogue_entry){
-        .model = {.name = "mute", .version = "1", .dim = DIM}, .installed = true};
-    f->catalogue = (struct ica_model_catalogue){.entries = f->entries, .n_entries = 2};
+    f->catalogue = (struct ica_model_catalogue){.entries = f->entries, .n_entries = 1};
     const struct ica_model_set_config config = {
         .catalogue = &f->catalogue,
         .engine = &engine,
@@ -195,61 +169,61 @@ static void make_clusters(struct fixture *f)
     }
     f->features = (struct ica_features){.n = N, .dim = DIM, .embeddings = f->embeddings};
     f->clustering = (struct ica_clustering){.n = N, .n_clusters = 3, .clusters = f->clusters};
-    f->request = (struct ica_describe_request){
-        .model = &f->entries[0].model,
-        .features = &f->features,
-        .colours = f->colours,
-        .clustering = &f->clustering,
-    };
 }
 
-static void set_up_with(struct fixture *f, const char *phrases, bool is_32_bit)
+/* Without the user's phrases, the first four classes stand for a to d. */
+static void set_up(struct fixture *f, const char *phrases, bool is_32_bit)
 {
-    char classes[] = "pizza\ncrab\nmusic\nbird\n";
-    char own[256];
+    char text[256];
     *f = (struct fixture){0};
     n_texts = 0;
     open_models(f, is_32_bit);
     make_clusters(f);
-    assert_int_equal(ica_phrases_parse(&f->classes, classes, NULL), ICA_OK);
-    if (phrases) {
-        (void)snprintf(own, sizeof own, "%s", phrases);
-        assert_int_equal(ica_phrases_parse(&f->phrases, own, NULL), ICA_OK);
-    }
-    const struct ica_zero_shot_config config = {
-        .models = f->models,
-        .concepts = &concepts,
-        .classes = &f->classes,
-        .phrases = &f->phrases,
-    };
-    assert_int_equal(ica_zero_shot_describer_open(&f->describer, &config, NULL), ICA_OK);
-}
-
-static void set_up(struct fixture *f, const char *phrases)
-{
-    set_up_with(f, phrases, false);
+    f->embedder.model = f->entries[0].model;
+    f->engine = (struct ica_engine){.embedder = &f->embedder, .models = f->models};
+    assert_int_equal(ica_serial_executor_open(&f->engine.executor, NULL), ICA_OK);
+    (void)snprintf(text, sizeof text, "%s", phrases ? phrases : "pizza\ncrab\nmusic\nbird\n");
+    assert_int_equal(ica_phrases_parse(&f->phrases, text, NULL), ICA_OK);
+    struct ica_phrase_vectors **vectors = phrases ? &f->engine.phrases : &f->engine.class_names;
+    assert_int_equal(ica_phrase_vectors_open(vectors, &f->phrases, NULL), ICA_OK);
 }
 
 static void tear_down(struct fixture *f)
 {
-    ica_describer_destroy(f->describer);
+    ica_phrase_vectors_close(f->engine.phrases);
+    ica_phrase_vectors_close(f->engine.class_names);
+    ica_executor_destroy(f->engine.executor);
     ica_model_set_close(f->models);
-    ica_phrases_clear(&f->classes);
     ica_phrases_clear(&f->phrases);
 }
 
-static void test_classes_are_named_by_concepts(void **state)
+static enum ica_status describe(struct fixture *f, const struct ica_monitor *monitor)
+{
+    struct ica_scratch scratch = {0};
+    struct ica_naming_input input = {&f->features, f->colours, &f->clustering, .scored.tree = tree};
+    enum ica_status status = ica_score_by_text_encoder(&f->engine, monitor, &input, &scratch, NULL);
+    status = status ? status : ica_describe_groups(&input, NULL, f->out, NULL);
+    ica_scratch_clear(&scratch);
+    return status;
+}
+
+/* ImageNet's class 2 is a shark, and its class 0 a tench. */
+static void expect_classes(struct fixture *f)
+{
+    assert_int_equal(describe(f, NULL), ICA_OK);
+    assert_string_equal(f->out[0].text, "great white sharks");
+    assert_string_equal(f->out[1].text, "tench");
+    assert_string_equal(f->out[2].text, "great white sharks (2)");
+}
+
+static void test_classes_are_named_by_the_vocabulary(void **state)
 {
     (void)state;
     struct fixture f;
-    struct ica_description out[3] = {0};
-    set_up(&f, NULL);
-    assert_int_equal(ica_describer_describe(f.describer, &f.request, NULL, out, NULL), ICA_OK);
-    assert_string_equal(out[0].text, "class 2");
-    assert_string_equal(out[1].text, "class 0");
-    assert_string_equal(out[2].text, "class 2");
+    set_up(&f, NULL, false);
+    expect_classes(&f);
     assert_int_equal(n_texts, 1 + 4); /* the self-test's word, then the classes */
-    assert_int_equal(ica_describer_describe(f.describer, &f.request, NULL, out, NULL), ICA_OK);
+    expect_classes(&f);
     assert_int_equal(n_texts, 1 + 4);
     tear_down(&f);
 }
@@ -258,15 +232,26 @@ static void test_phrases_of_the_user_are_said_as_they_are(void **state)
 {
     (void)state;
     struct fixture f;
-    struct ica_description out[3] = {0};
-    set_up(&f, "my picnic\nan opera\na bulb");
-    assert_int_equal(ica_describer_describe(f.describer, &f.request, NULL, out, NULL), ICA_OK);
-    assert_string_equal(out[0].text, "my picnic");
-    assert_string_equal(out[1].text, "an opera");
-    assert_string_equal(out[2].text, "my picnic (2)");
-    assert_true(out[0].score > 0.99 && out[0].score <= 1);
-    assert_int_equal(out[0].n_evidence, 3);
-    assert_true(out[0].evidence[0].weight >= out[0].evidence[1].weight);
+    set_up(&f, "my picnic\nan opera\na bulb", false);
+    assert_int_equal(describe(&f, NULL), ICA_OK);
+    assert_string_equal(f.out[0].text, "my picnic");
+    assert_string_equal(f.out[1].text, "an opera");
+    assert_string_equal(f.out[2].text, "my picnic (2)");
+    assert_true(f.out[0].score > 0.99 && f.out[0].score <= 1);
+    assert_int_equal(f.out[0].n_evidence, 3);
+    assert_true(f.out[0].evidence[0].weight >= f.out[0].evidence[1].weight);
+    tear_down(&f);
+}
+
+static void test_the_best_phrase_is_said_however_weak_it_is(void **state)
+{
+    (void)state;
+    struct fixture f;
+    set_up(&f, "a bulb\na crab\na comb\na herb\na lamb\na tomb", false);
+    assert_int_equal(describe(&f, NULL), ICA_OK);
+    assert_string_equal(f.out[0].text, "a bulb");
+    assert_true(f.out[0].score < 0.2);
+    assert_int_equal(f.out[0].n_evidence, ICA_MAX_EVIDENCE);
     tear_down(&f);
 }
 
@@ -274,25 +259,8 @@ static void test_ids_of_32_bits(void **state)
 {
     (void)state;
     struct fixture f;
-    struct ica_description out[3] = {0};
-    set_up_with(&f, NULL, true);
-    assert_int_equal(ica_describer_describe(f.describer, &f.request, NULL, out, NULL), ICA_OK);
-    assert_string_equal(out[0].text, "class 2");
-    assert_string_equal(out[1].text, "class 0");
-    tear_down(&f);
-}
-
-static void test_a_model_without_words_is_told_of(void **state)
-{
-    (void)state;
-    struct fixture f;
-    struct ica_description out[3] = {0};
-    struct ica_error err = {0};
-    set_up(&f, NULL);
-    f.request.model = &f.entries[1].model;
-    assert_int_equal(ica_describer_describe(f.describer, &f.request, NULL, out, &err),
-                     ICA_EUNAVAILABLE);
-    assert_non_null(strstr(err.text, "mute"));
+    set_up(&f, NULL, true);
+    expect_classes(&f);
     tear_down(&f);
 }
 
@@ -301,25 +269,71 @@ static void test_reading_can_be_cancelled(void **state)
 {
     (void)state;
     struct fixture f;
-    struct ica_description out[3] = {0};
-    struct test_countdown countdown = {.stage = ICA_STAGE_PHRASES, .left = 0};
+    struct test_countdown countdown = {.stage = ICA_STAGE_DESCRIBING, .left = 0};
     const struct ica_monitor monitor = {.step = test_count_down, .context = &countdown};
-    set_up(&f, NULL);
-    assert_int_equal(ica_describer_describe(f.describer, &f.request, &monitor, out, NULL),
-                     ICA_ECANCELLED);
-    assert_int_equal(ica_describer_describe(f.describer, &f.request, NULL, out, NULL), ICA_OK);
-    assert_string_equal(out[1].text, "class 0");
+    set_up(&f, NULL, false);
+    assert_int_equal(describe(&f, &monitor), ICA_ECANCELLED);
+    expect_classes(&f);
+    tear_down(&f);
+}
+
+/* The rows towards c are blue, which is the memory embedder's class 2, and the others red. The last
+ * two are gone. */
+static enum ica_status get_picture(struct ica_pictures *self, size_t row,
+                                   const struct ica_picture_size *size, struct ica_pixels *out,
+                                   struct ica_error *err)
+{
+    (void)self;
+    assert_int_equal(row % 2, 0); /* a representative */
+    if (row >= 4) {
+        return ica_error_set(err, ICA_EUNAVAILABLE, "It is gone.");
+    }
+    size_t side = size->crop.size;
+    assert_int_equal(ica_pixels_init(out, size->crop.size, size->crop.size, ICA_PIXELS_RGB, err),
+                     ICA_OK);
+    for (size_t i = 0; i < 3 * side * side; i++) {
+        out->samples[i] = i % 3 == (row == 0 ? 2 : 0) ? UINT8_MAX : 0;
+    }
+    return ICA_OK;
+}
+
+static void test_members_take_the_classes_of_the_nearest_representative(void **state)
+{
+    (void)state;
+    struct fixture f;
+    struct ica_embedder *classifier;
+    struct ica_pictures pictures = {.get = get_picture};
+    struct ica_scratch scratch = {0};
+    set_up(&f, NULL, false);
+    f.clusters[0] = (struct ica_cluster){
+        .members = f.rows, .n_members = 4, .representatives = {0, 2}, .n_representatives = 2};
+    f.clusters[1] = (struct ica_cluster){
+        .members = f.rows + 4, .n_members = 2, .representatives = {4}, .n_representatives = 1};
+    f.clustering.n_clusters = 2;
+    struct ica_naming_input input = {&f.features, f.colours, &f.clustering, .scored.tree = tree};
+    assert_int_equal(ica_memory_embedder_open(&classifier, 16, NULL), ICA_OK);
+    assert_int_equal(ica_score_by_classifier(classifier, &pictures, NULL, &input, &scratch, NULL),
+                     ICA_OK);
+    const struct ica_name_scores *scores = input.scored.scores;
+    assert_true(scores[0].n > 0 && scores[4].n == 0 && scores[5].n == 0);
+    assert_memory_equal(scores[1].shares, scores[0].shares, sizeof scores->shares);
+    assert_memory_equal(scores[3].shares, scores[2].shares, sizeof scores->shares);
+    assert_true(scores[1].names[0] != scores[3].names[0] ||
+                scores[1].shares[0] != scores[3].shares[0]);
+    ica_scratch_clear(&scratch);
+    ica_embedder_destroy(classifier);
     tear_down(&f);
 }
 
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test(test_classes_are_named_by_concepts),
+        cmocka_unit_test(test_classes_are_named_by_the_vocabulary),
         cmocka_unit_test(test_phrases_of_the_user_are_said_as_they_are),
         cmocka_unit_test(test_ids_of_32_bits),
-        cmocka_unit_test(test_a_model_without_words_is_told_of),
+        cmocka_unit_test(test_the_best_phrase_is_said_however_weak_it_is),
         cmocka_unit_test(test_reading_can_be_cancelled),
+        cmocka_unit_test(test_members_take_the_classes_of_the_nearest_representative),
     };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return cmocka_run_group_tests(tests, open_shipped_vocabulary, close_shipped_vocabulary);
 }

@@ -1,16 +1,15 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Texts for clusters of made-up probabilities over the ImageNet classes. */
-#include "domain/description/concept_text.h"
+#include "domain/description/describe_groups.h"
 
+#include <stdio.h>
 #include <string.h>
 
-#include "adapters/describers/concepts/vocabulary_tables.h"
-#include "adapters/stores/vector_files/precomputed_vectors.h"
 #include "domain/stages.h"
 #include "support/cmocka_all.h"
+#include "support/shipped_vocabulary.h"
 #include "support/test_monitor.h"
 
-#define CONCEPTS     ICA_DATA_DIR "/concepts"
 #define N_CLASSES    1000
 #define MAX_ROWS     64
 #define MAX_CLUSTERS 8
@@ -26,10 +25,6 @@ enum {
     COAT = 869
 };
 
-static struct ica_vector_cache *embeddings;
-static struct ica_vocabulary_source *source;
-static const struct ica_name_tree *tree;
-
 struct answer {
     enum ica_language language;
     float probabilities[MAX_ROWS * N_CLASSES];
@@ -39,6 +34,8 @@ struct answer {
     struct ica_cluster clusters[MAX_CLUSTERS];
     size_t n_rows;
     size_t n_clusters;
+    struct ica_group_caption captions[MAX_CLUSTERS];
+    bool has_captions;
     struct ica_description out[MAX_CLUSTERS];
 };
 
@@ -47,22 +44,6 @@ static int set_up(void **state)
     static struct answer answer;
     answer = (struct answer){0};
     *state = &answer;
-    return 0;
-}
-
-static int read_tables(void **state)
-{
-    (void)state;
-    return ica_precomputed_vectors_open(&embeddings, CONCEPTS, NULL) ||
-           ica_vocabulary_tables_open(&source, CONCEPTS, embeddings, NULL) ||
-           ica_vocabulary_get_name_tree(source, &tree, NULL);
-}
-
-static int free_tables(void **state)
-{
-    (void)state;
-    ica_vocabulary_source_destroy(source);
-    ica_vector_cache_destroy(embeddings);
     return 0;
 }
 
@@ -106,8 +87,10 @@ static enum ica_status describe(struct answer *answer, const struct ica_monitor 
                                            .colours = answer->colours,
                                            .clustering = &clustering,
                                            .scored.tree = tree,
+                                           .captions =
+                                               answer->has_captions ? answer->captions : NULL,
                                            .language = answer->language};
-    return ica_concept_text_describe(&input, monitor, answer->out, NULL);
+    return ica_describe_groups(&input, monitor, answer->out, NULL);
 }
 
 static void expect_texts(struct answer *answer, const char *const *texts)
@@ -245,7 +228,7 @@ static void test_equal_texts_are_told_apart(void **state)
     add(answer, 5, COAT, 0.9F, ICA_COLOUR_BLUE);
     begin_cluster(answer);
     add(answer, 5, COAT, 0.9F, ICA_COLOUR_BLUE);
-    expect_texts(answer, (const char *const[]){"dogs", "poodles and corgis", "blue trench coats",
+    expect_texts(answer, (const char *const[]){"dogs", "dogs (2)", "blue trench coats",
                                                "blue trench coats (2)"});
 }
 
@@ -288,12 +271,58 @@ static void test_without_classes_colour_remains(void **state)
                                            .clustering = &clustering,
                                            .scored.tree = tree,
                                            .language = answer->language};
-    assert_int_equal(ica_concept_text_describe(&input, NULL, answer->out, NULL), ICA_OK);
+    assert_int_equal(ica_describe_groups(&input, NULL, answer->out, NULL), ICA_OK);
     assert_string_equal(answer->out[0].text, "red pictures");
     assert_string_equal(answer->out[1].text, "green picture");
     features.n_classes = tree->n_classes + 1;
     features.probabilities = answer->probabilities;
-    assert_int_equal(ica_concept_text_describe(&input, NULL, answer->out, NULL), ICA_EMODEL);
+    assert_int_equal(ica_describe_groups(&input, NULL, answer->out, NULL), ICA_EMODEL);
+}
+
+/* A cluster of five images of one class, for which a describer has this caption. */
+static void add_captioned(struct answer *answer, size_t class_index, const char *caption)
+{
+    begin_cluster(answer);
+    add(answer, 5, class_index, 0.9F, ICA_COLOUR_BROWN);
+    answer->has_captions = true;
+    (void)snprintf(answer->captions[answer->n_clusters - 1].text, ICA_MAX_DESCRIPTION, "%s",
+                   caption);
+}
+
+static void test_a_caption_is_said_and_the_vocabulary_only_suggests(void **state)
+{
+    struct answer *answer = *state;
+    add_captioned(answer, HAMMER, "tools on a bench");
+    add_captioned(answer, COAT, "");
+    expect_texts(answer, (const char *const[]){"tools on a bench", "brown trench coats"});
+    assert_int_equal(answer->out[0].n_evidence, 0);
+    assert_string_equal(answer->out[0].suggestions[0], "hammers");
+}
+
+static void test_equal_captions_get_the_built_in_names_if_those_differ(void **state)
+{
+    struct answer *answer = *state;
+    add_captioned(answer, HAMMER, "my things");
+    add_captioned(answer, COAT, "my things");
+    add_captioned(answer, TSHIRT, "for sale");
+    add_captioned(answer, TSHIRT, "for sale");
+    expect_texts(answer,
+                 (const char *const[]){"my things, hammers", "my things, brown trench coats",
+                                       "for sale", "for sale (2)"});
+}
+
+static void test_a_long_caption_makes_room_for_the_built_in_name(void **state)
+{
+    struct answer *answer = *state;
+    char caption[ICA_MAX_DESCRIPTION] = "";
+    for (size_t i = 0; i + 2 < sizeof caption; i += 2) {
+        memcpy(caption + i, "é", 3);
+    }
+    add_captioned(answer, HAMMER, caption);
+    add_captioned(answer, COAT, caption);
+    assert_int_equal(describe(answer, NULL), ICA_OK);
+    assert_non_null(strstr(answer->out[0].text, "é, hammers"));
+    assert_non_null(strstr(answer->out[1].text, "é, brown trench coats"));
 }
 
 static void test_cancellation(void **state)
@@ -329,7 +358,10 @@ int main(void)
         TEST(test_equal_texts_are_told_apart),
         TEST(test_breeds_tell_siblings_apart),
         TEST(test_without_classes_colour_remains),
+        TEST(test_a_caption_is_said_and_the_vocabulary_only_suggests),
+        TEST(test_equal_captions_get_the_built_in_names_if_those_differ),
+        TEST(test_a_long_caption_makes_room_for_the_built_in_name),
         TEST(test_cancellation),
     };
-    return cmocka_run_group_tests(tests, read_tables, free_tables);
+    return cmocka_run_group_tests(tests, open_shipped_vocabulary, close_shipped_vocabulary);
 }
