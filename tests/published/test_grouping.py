@@ -17,6 +17,7 @@ import server as support
 
 SIGLIP = "siglip-base-patch16-224"
 CONCEPTS = pathlib.Path(os.environ["ICA_TEST_PHOTOS"]) / "concepts/photos"
+JOSHUA_TREES = pathlib.Path(os.environ["ICA_TEST_PHOTOS"]) / "data/objects/joshua_tree"
 SIDE = 96
 
 
@@ -123,6 +124,16 @@ class Grouping(unittest.TestCase):
         self.add_textures(0, range(6))
         self.collections("add", self.photos)
         self.assertEqual(self.sql("SELECT count(*) FROM vectors GROUP BY model"), [(6,), (6,)])
+
+    @unittest.skipUnless(JOSHUA_TREES.is_dir(), "no reference data at ICA_TEST_PHOTOS")
+    def test_a_single_photo_with_a_specific_name_is_under_its_theme(self):
+        for photo in sorted(JOSHUA_TREES.iterdir())[:4]:
+            shutil.copy(photo, self.photos)
+        self.add_samples(self.photos, "clock-1", "balloon-1")
+        self.collections("add", self.photos, "--themes", "on", "--clusters", "4")
+        trees = [group for group in self.shown()["clusters"] if "Joshua tree" in group["description"]]
+        self.assertEqual([(group["unclustered"], group["theme"]) for group in trees],
+                         [(False, "Trees and forests"), (True, "Trees and forests")])
 
     @unittest.skipUnless(CONCEPTS.is_dir(), "no reference data at ICA_TEST_PHOTOS")
     def test_a_subject_that_arrives_in_pairs_gets_its_group(self):

@@ -53,6 +53,18 @@ static enum ica_status read_listing(struct listing *self, struct ica_collections
     return status;
 }
 
+/* SigLIP also gives specific names, which only the larger tree has. That one is slow to read, but
+ * describing has read it if it gave such a name. */
+static enum ica_status cover_noun(struct listing *self, struct ica_collections *collections,
+                                  const struct ica_description *description, struct ica_error *err)
+{
+    struct ica_vocabulary_source *vocabulary =
+        ica_collections_config(collections)->engine->vocabulary;
+    bool is_lacking =
+        self->tree && description->has_noun && description->noun >= self->tree->n_names;
+    return is_lacking ? vocabulary->ops->get_name_tree(vocabulary, true, &self->tree, err) : ICA_OK;
+}
+
 /* What a theme of the vocabulary is listed as, or NULL. Stored headings may be in any language. */
 static const char *listed_name(const struct listing *self, uint16_t theme)
 {
@@ -97,6 +109,7 @@ enum ica_status ica_single_themes_write(struct ica_collections *collections, con
     struct listing self = {0};
     enum ica_status status = n > 0 ? read_listing(&self, collections, id, grouping, err) : ICA_OK;
     for (size_t i = 0; i < n && !status; i++) {
+        status = cover_noun(&self, collections, &descriptions[i], err);
         (void)snprintf(descriptions[i].theme, ICA_MAX_THEME, "%s",
                        theme_of(&self, images[i], &descriptions[i]));
     }
