@@ -390,7 +390,11 @@ static void test_files_that_are_damaged(void **state)
         struct content content = read_content(folder, needed[i]);
         write_content(folder, needed[i], content.bytes, content.size - 1);
         check_refused(fixture, folder, true, ICA_EINVALID, needed[i]);
-        content.bytes[content.size / 2] ^= 1;
+        if (strcmp(needed[i], "tokenizer.json") == 0) {
+            *strchr(content.bytes, ' ') = '\t'; /* it still parses, so only its hash tells */
+        } else {
+            content.bytes[content.size / 2] ^= 1;
+        }
         write_content(folder, needed[i], content.bytes, content.size);
         check_refused(fixture, folder, false, ICA_EMODEL, needed[i]);
         free(content.bytes);
