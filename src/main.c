@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Start and end of the program; program/ connects its parts. */
 #include <malloc.h>
+#include <stdlib.h>
 
 #include "adapters/metadata/group_list/group_list.h"
 #include "adapters/metadata/takeout/takeout_json.h"
@@ -34,6 +35,7 @@ static void close_program(struct ica_program *self)
     ica_key_store_destroy(program->keys);
     ica_fetcher_destroy(program->fetcher);
     ica_collection_client_destroy(program->collection_client);
+    free(program->library);
     ica_jobs_close(program->jobs);
     ica_collections_close(program->collections);
     ica_job_store_destroy(program->job_store);
@@ -42,8 +44,6 @@ static void close_program(struct ica_program *self)
     ica_pool_release(program->database);
     ica_store_folder_close(&program->store_folder);
     ica_api_client_close(program->remote);
-    ica_library_close(program->library);
-    ica_image_folder_destroy(program->library_folder);
     ica_image_index_destroy(program->index);
     ica_downloader_destroy(program->downloader);
     ica_program_close_engine(program);

@@ -1199,7 +1199,7 @@ export interface components {
             state: "waiting" | "running" | "done" | "failed" | "cancelled";
             /** @description `finding`, `embedding`, `clustering` or `describing`. */
             stage: string | null;
-            /** @description Completed steps of the stage. */
+            /** @description Completed steps of the stage; when the job is done, the files that it has read. */
             done: number;
             /** @description The number of steps in the stage; 0 if not yet known. */
             total: number;
@@ -1740,7 +1740,7 @@ export interface components {
         /** @description How to update the library. */
         LibraryUpdate: {
             /**
-             * @description The same as the query parameter.
+             * @description Drop missing files even if nearly all are missing. By default they are kept, in case a disk is not mounted.
              * @default false
              */
             forget_missing?: boolean;
@@ -1749,21 +1749,21 @@ export interface components {
             /** @description Its path on the server; null without a library. */
             folder: string | null;
             /**
-             * @description off: the server has no library; updating: it is scanning the folder or embedding images.
+             * @description off: the server has no library, or its collection is gone; updating: an update of the collection waits or runs.
              * @enum {string}
              */
             state: "off" | "idle" | "updating";
-            /** @description The model whose embeddings are searched; null until the first indexing is complete. */
+            /** @description The model whose embeddings are searched; null while no installed model's embeddings are complete. */
             model: components["schemas"]["Model"] | null;
             /** @description The number of searchable images. */
             images: number;
             /** @description How many files cannot be read. */
             failed: number;
-            /** @description The number of missing files that are kept in the index because nearly all disappeared at once, as when a disk is not mounted. */
+            /** @description The number of missing files that are kept because nearly all disappeared at once, as when a disk is not mounted. */
             missing: number;
             /** @description Files embedded in the current or last update. */
             done: number;
-            /** @description New or changed files in the current or last update. */
+            /** @description New or changed files in the current or last update. Both counts are 0 while a running update does other work than embedding. */
             total: number;
             /** @description The server's model, while its embeddings are incomplete; otherwise null. */
             next_model: components["schemas"]["Model"] | null;

@@ -99,7 +99,7 @@ const struct ica_option ica_options[] = {
     {.name = "follow-links-to", .type = ICA_OPTION_TEXT, INTO(follow_links_to),
      .commands = SERVE | WORKER, .group = "Input files", .argument = "LIST",
      .help = "folders that symbolic links may lead into, such as /mnt/disk,/srv/photos; by "
-             "default, a link must stay within its collection's or the library's folder"},
+             "default, a link must stay within its collection's folder"},
     {.name = "max-images", .type = ICA_OPTION_NUMBER, INTO(max_images),
      .commands = CLUSTER | EMBED | ISSUES | CONCEPTS, .group = "Input files", .argument = "N",
      .fallback = ICA_TEXT_OF(ICA_MAX_IMAGES), .min = 1, .max = ICA_MAX_IMAGES,
@@ -171,7 +171,7 @@ const struct ica_option ica_options[] = {
              "a disk is not mounted"},
     {.name = "index", .type = ICA_OPTION_TEXT, INTO(index),
      .commands = SEARCH | INDEX | SERVE | DOCTOR, .group = "Search", .argument = "FILE",
-     .help = "search index; by default, in the user's data folder"},
+     .help = "search index; by default, in the user's data folder. A server ignores it"},
 
     {.name = "collections", .type = ICA_OPTION_TEXT, INTO(collections),
      .commands = CLUSTER | COLLECTIONS | SERVE | WORKER | DOCTOR | KEYS, .group = "Collections", .argument = "DIR",
@@ -243,8 +243,7 @@ const struct ica_option ica_options[] = {
      .help = "only queue collection jobs; `image-cluster-ai worker` runs them"},
     {.name = "no-background-embedding", .type = ICA_OPTION_FLAG, INTO(no_background_embedding),
      .commands = SERVE | WORKER, .group = "Collections",
-     .help = "do not embed collections and the library with SigLIP while idle; text search is then "
-             "less accurate"},
+     .help = "do not embed collections with SigLIP while idle; text search is then less accurate"},
     {.name = "database-connections", .type = ICA_OPTION_NUMBER, INTO(database_connections),
      .commands = SERVE | WORKER, .group = "Collections", .argument = "N",
      .fallback = "16", .min = 4, .max = 256,
@@ -512,11 +511,11 @@ const struct ica_option ica_options[] = {
 
     {.name = "library", .type = ICA_OPTION_TEXT, INTO(library),
      .commands = SERVE, .group = "Server", .argument = "DIR",
-     .help = "keep DIR and its subfolders indexed for GET /v1/search"},
+     .help = "keep a collection of DIR, and search it with GET /v1/search"},
     {.name = "library-interval", .type = ICA_OPTION_NUMBER, INTO(library_interval_s),
      .commands = SERVE | WORKER, .group = "Server", .argument = "SECONDS",
      .fallback = "300", .min = 1, .max = 1000000,
-     .help = "how often to check the library and the collections' folders for changes"},
+     .help = "how often to check the collections' folders for changes"},
     {.name = "listen", .type = ICA_OPTION_TEXT, INTO(listen),
      .commands = SERVE | HEALTH | DOCTOR, .group = "Server", .argument = "ADDRESS",
      .fallback = "127.0.0.1",

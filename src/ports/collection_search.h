@@ -9,6 +9,7 @@
 #include "domain/description/words/language.h"
 #include "domain/search/search_filters.h"
 #include "ports/collection_queries.h"
+#include "ports/embedder.h"
 #include "ports/vector_store.h"
 
 /* Searches by text, by embedding, or by similarity to a set of the collection's images. Without
@@ -26,6 +27,8 @@ struct ica_collection_query {
     bool only_favourites;                /* replaces the numbers of `among` */
     bool ignores_people;                 /* the caller may not see who is in the photos */
     bool ignores_hidden;                 /* nor learn the places and words of hidden images */
+    bool ignores_additions; /* nor match the names of groups and albums, or the text in images */
+    struct ica_embedder *embedder; /* whose embeddings are searched; NULL: the engine's */
     enum ica_search_reach reach;
     size_t limit;
     double threshold; /* minimum score; -1: none, or the default cut-off of a text search */
@@ -43,6 +46,10 @@ struct ica_collection_hits {
     char **unknown_words; /* words not in the vocabulary; array and strings are owned */
     size_t n_unknown_words;
     size_t n_pending; /* candidates whose score is an estimate until the background pass has them */
+    /* Only of a local collection: */
+    const struct ica_model *model;   /* whose embeddings were searched */
+    const struct ica_model *refiner; /* the one that re-ranked them; may be NULL */
+    char *english; /* owned; how the words were understood; NULL: only dates and places */
 };
 
 static inline void ica_collection_hits_clear(struct ica_collection_hits *hits)
@@ -52,6 +59,7 @@ static inline void ica_collection_hits_clear(struct ica_collection_hits *hits)
     ica_search_filters_clear(&hits->filters);
     free(hits->items);
     free(hits->matches);
+    free(hits->english);
     *hits = (struct ica_collection_hits){0};
 }
 

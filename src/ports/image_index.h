@@ -19,8 +19,7 @@
 #include "domain/image/image.h"
 #include "domain/model.h"
 
-#define ICA_MAX_INDEX_PATH   4096 /* bytes, including the terminator */
-#define ICA_SHOWN_INDEX_PATH 200  /* bytes of the index's own path in a message */
+#define ICA_MAX_INDEX_PATH 4096 /* bytes, including the terminator */
 
 #define ICA_NO_FACTS_STAMP (-1) /* indexed by a version that stored no dates or positions */
 

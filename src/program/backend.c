@@ -8,6 +8,7 @@
 #include <stdlib.h>
 #include <unistd.h>
 
+#include "application/collections/library.h"
 #include "base/log.h"
 
 /* Wake the thread that waits for signals. */
@@ -43,11 +44,13 @@ static enum ica_status open_parts(struct ica_backend *backend, bool has_collecti
         status = ica_engine_find_describer(engine, &engine->embedder->model,
                                            settings->grouping.describer, &describer, err);
     }
-    if (!status) {
-        status = ica_program_open_library(parts, settings, engine, err);
-    }
     if (!status && has_collections) {
         status = ica_program_open_jobs(parts, settings, engine, err);
+    }
+    if (!status && *settings->library) {
+        status = ica_library_open(&parts->library, parts->collections, parts->jobs,
+                                  settings->library, err);
+        status = status ? ica_error_prefix(err, status, "--library: ") : ICA_OK;
     }
     return status ? status : open_model_change(parts, settings, err);
 }
@@ -164,7 +167,6 @@ enum ica_status ica_backend_follow_model_change(struct program *program, struct 
         ica_model_is_captioner(&ica_catalogue_find(old->parts.catalogue, change.name)->model);
     /* Background work passes to the new backend at once; an interrupted job is requeued. */
     ica_jobs_halt(old->parts.jobs);
-    ica_library_halt(old->parts.library);
     if (switch_to(program, keeps_model ? old->settings.model : change.name, &failure)) {
         ica_log(ICA_LOG_ERROR, "serve", "could not switch to %s: %s", change.name, failure.text);
         return switch_to(program, old->settings.model, err);
@@ -190,6 +192,5 @@ enum ica_status ica_backend_follow_siglip(struct program *program, struct ica_er
     }
     ica_log(ICA_LOG_INFO, "serve", "SigLIP has been installed, and is used from now on");
     ica_jobs_halt(old->parts.jobs);
-    ica_library_halt(old->parts.library);
     return switch_to(program, old->engine.embedder->model.name, err);
 }

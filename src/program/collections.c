@@ -121,6 +121,10 @@ enum ica_status ica_program_open_jobs(struct program *program, const struct ica_
         settings->command == ICA_COMMAND_WORKER) {
         return status;
     }
+    if (*settings->library) {
+        return ica_error_prefix(err, status,
+                                "--library needs a store for its collection (--collections): ");
+    }
     /* Collections were not explicitly requested, so the server runs without them. One that is
      * reachable from other machines rarely needs them. */
     ica_log(ica_is_loopback(settings->listen) ? ICA_LOG_WARNING : ICA_LOG_INFO, "collections", "%s",

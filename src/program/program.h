@@ -8,7 +8,6 @@
 #include "adapters/stores/sqlite/store_folder.h"
 #include "application/models/model_change.h"
 #include "application/models/model_set.h"
-#include "application/search/library.h"
 #include "cli/program.h"
 #include "domain/description/words/phrases.h"
 #include "http/server/server.h"
@@ -54,8 +53,7 @@ struct program {
     struct ica_describer *describers[ICA_MAX_DESCRIBERS];  /* any may be NULL */
     struct ica_analyser *analysers[ICA_MAX_ANALYSERS + 1]; /* NULL after the last */
     struct ica_image_index *index;
-    struct ica_image_folder *library_folder;
-    struct ica_library *library;          /* the server's indexed folder, or NULL */
+    struct ica_library *library;          /* that of --library, or NULL */
     struct ica_api_client *remote;        /* client of --server; NULL: local collections */
     struct ica_store_folder store_folder; /* holds the collections, unless `database` does */
     struct ica_sql_pool *database;        /* NULL unless --collections is a URL */
@@ -202,11 +200,6 @@ enum ica_status ica_program_find_model(struct program *program, const char *name
 
 /* Open the request tracer, if the environment configures one. */
 enum ica_status ica_program_open_tracer(struct program *program, struct ica_error *err);
-
-/* The folder that the server keeps indexed, if the settings name one. */
-enum ica_status ica_program_open_library(struct program *program,
-                                         const struct ica_settings *settings,
-                                         const struct ica_engine *engine, struct ica_error *err);
 
 /* The server's collections and the thread that works on them. */
 enum ica_status ica_program_open_jobs(struct program *program, const struct ica_settings *settings,

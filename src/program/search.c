@@ -1,7 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The index of embedded images, what searches it, and what keeps a folder in it. */
-#include "adapters/metadata/takeout/takeout_json.h"
-#include "adapters/metadata/xmp/xmp_sidecar.h"
+/* Opens the index of embedded images, and the folders that it holds. */
 #include "adapters/stores/sqlite/index/sqlite_index.h"
 #include "adapters/system/folder/walked_folder.h"
 #include "cli/folders.h"
@@ -33,29 +31,4 @@ enum ica_status ica_program_open_folder(const struct ica_settings *settings, con
         .target = ica_folders_wanted(settings, NULL).path,
     };
     return ica_walked_folder_open(out, given, &options, err);
-}
-
-enum ica_status ica_program_open_library(struct program *program,
-                                         const struct ica_settings *settings,
-                                         const struct ica_engine *engine, struct ica_error *err)
-{
-    struct ica_image_index *index = NULL;
-    if (!*settings->library) {
-        return ICA_OK;
-    }
-    enum ica_status status =
-        ica_program_open_folder(settings, settings->library, true, &program->library_folder, err);
-    if (status) {
-        return ica_error_prefix(err, status, "--library: ");
-    }
-    status = ica_program_open_index(&program->base, settings, &index, err);
-    const struct ica_library_config config = {
-        .index = index,
-        .folder = program->library_folder,
-        .engine = engine,
-        .readers = {&ica_xmp_sidecar, ica_takeout_json_read},
-        .interval_s = (unsigned)settings->library_interval_s,
-        .embeds_in_background = !settings->no_background_embedding,
-    };
-    return status ? status : ica_library_open(&program->library, &config, err);
 }

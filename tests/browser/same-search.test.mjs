@@ -25,7 +25,7 @@ import json, sys, test_package
 assert not test_package.missing()
 sys.path[:0] = test_package.PACKAGES
 from image_cluster_ai.client import Client
-collection = Client(sys.argv[1]).open_collection("Roll")
+collection = Client(sys.argv[1]).open_collection("photos (library)")
 print(json.dumps([[hit.image, hit.match] for hit in collection.search(sys.argv[2], weaker=True, **json.loads(sys.argv[3]))]))
 `;
 // A query, and the first letters of its confident and of its unfiltered matches.
@@ -54,10 +54,8 @@ const untilShown = (page, hits) => eventually(async () =>
 
 before(async () => {
   python("integration", WRITE, folder);
-  server = await Server.start("--library", folder, "--index", index, "--describer", "none");
-  const made = await fetch(`${server.api}/v1/collections`, { method: "POST", headers: { "content-type": "application/json" },
-    body: JSON.stringify({ name: "Roll", folder }) });
-  ({ id } = await made.json());
+  server = await Server.start("--library", folder, "--describer", "none");
+  [{ id }] = (await get("collections")).collections;
   await eventually(async () => assert.ok((await get("jobs")).jobs.every(({ state }) => state === "done")));
   await eventually(async () => assert.ok((await get("library")).model));
 });
@@ -76,7 +74,7 @@ pageTest("every interface finds the same", () => at({}), { widths: [1440] }, asy
       assert.deepEqual(await ask({ text, weaker: true, offset: 1, limit: 2 }), all.slice(1, 3), text);
       assert.deepEqual(await ask({ text }), all.slice(0, confident.length), text);
     }
-    assert.deepEqual(command("collections", "search", "Roll", text, "--server", server.api), all, text);
+    assert.deepEqual(command("collections", "search", "photos (library)", text, "--server", server.api), all, text);
     assert.deepEqual(inPython(text), all, text);
     await page.goto(at({ words: text }));
     await untilShown(page, all); // fewer than five match, so the weaker ones follow

@@ -14,7 +14,6 @@
 #include "adapters/system/threads/thread_executor.h"
 #include "application/search/index_generation.h"
 #include "application/search/index_update.h"
-#include "application/search/library.h"
 #include "base/text.h"
 #include "domain/stages.h"
 #include "support/cmocka_all.h"
@@ -41,18 +40,14 @@ struct memory_folder {
     struct memory_file files[MAX_FILES]; /* by path */
     size_t n_files;
     size_t n_read; /* whole files */
-    bool is_endless;
 };
 
 static enum ica_status list_files(struct ica_image_folder *self, const struct ica_monitor *monitor,
                                   struct ica_folder_files *out, struct ica_error *err)
 {
     struct memory_folder *folder = (struct memory_folder *)self;
-    while (folder->is_endless) {
-        if (!ica_monitor_step(monitor, ICA_STAGE_FINDING, 0, 0)) {
-            return ica_error_set(err, ICA_ECANCELLED, "The operation was cancelled.");
-        }
-    }
+    (void)monitor;
+    (void)err;
     out->items = calloc(folder->n_files + 1, sizeof *out->items);
     assert_non_null(out->items);
     for (size_t i = 0; i < folder->n_files; i++) {
@@ -414,21 +409,6 @@ static void test_a_cancelled_update_goes_on(void **state)
     assert_int_equal(f->hits.n_searched, 300);
 }
 
-static void test_a_library_closes_while_its_folder_is_listed(void **state)
-{
-    struct fixture *f = *state;
-    f->folder.is_endless = true;
-    const struct ica_library_config config = {
-        .index = f->index, .folder = &f->folder.base, .engine = &f->engine, .interval_s = 60};
-    struct ica_library_status status = {0};
-    struct ica_library *library;
-    assert_int_equal(ica_library_open(&library, &config, NULL), ICA_OK);
-    while (!status.is_updating) {
-        assert_int_equal(ica_library_status(library, &status, NULL), ICA_OK);
-    }
-    ica_library_close(library);
-}
-
 /* While the vectors of a new version are made, the old ones answer; the two never meet. */
 static void test_versions_are_swapped_when_complete(void **state)
 {
@@ -494,8 +474,6 @@ int main(void)
                                         set_up, tear_down),
         cmocka_unit_test_setup_teardown(test_what_cannot_be_seen_is_not_gone, set_up, tear_down),
         cmocka_unit_test_setup_teardown(test_a_cancelled_update_goes_on, set_up, tear_down),
-        cmocka_unit_test_setup_teardown(test_a_library_closes_while_its_folder_is_listed, set_up,
-                                        tear_down),
         cmocka_unit_test_setup_teardown(test_versions_are_swapped_when_complete, set_up, tear_down),
         cmocka_unit_test_setup_teardown(test_a_model_that_fails_replaces_nothing, set_up,
                                         tear_down),

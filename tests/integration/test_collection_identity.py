@@ -169,15 +169,11 @@ class Identity(Watched):
         self.assertTrue(is_locked(self.store / "collections.db"))
 
     @mock.patch.dict(os.environ)
-    def test_index_and_cache_in_the_library(self):
+    def test_cache_in_the_library(self):
         os.environ.pop("ICA_NO_CACHE", None)
         self.write([("a.png", encode(draw(1)))])
-        index = self.photos / "index.db"
-        with self.serve("--library", str(self.photos), "--index", str(index),
-                        "--cache-dir", str(self.photos / "cache")) as server:
-            server.create("family", folder=str(self.photos))
+        with self.serve("--library", str(self.photos), "--cache-dir", str(self.photos / "cache")) as server:
             server.wait()
-            self.assertTrue(is_locked(index))
             self.assertTrue(is_locked(self.photos / "cache" / "images.db"))
 
 

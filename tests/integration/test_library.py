@@ -1,41 +1,40 @@
 # SPDX-License-Identifier: Apache-2.0
-"""The folder that a server keeps indexed, and searches of it."""
+"""A server's library: the collection of a folder, and the four routes that search it."""
 import base64
 import os
 import pathlib
 import shutil
-import sqlite3
 import subprocess
 import sys
-import tempfile
 import time
 import unittest
 import urllib.parse
 
 import server as support
+from collection_server import PATIENCE_S, CollectionTest, Keeper, local_store_only
 from server import SMALL_MODEL, Server
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 SAMPLES = ROOT / "samples"
 MODEL = "efficientnet-lite2"
-PATIENCE_S = 240
-LOOKED = "images unchanged"  # in the line that each look at the folder logs
 
 
-class LibraryTest(unittest.TestCase):
+class LibraryTest(CollectionTest):
     def setUp(self):
-        self.folder = pathlib.Path(tempfile.mkdtemp(prefix="ica-library-"))
-        self.addCleanup(shutil.rmtree, self.folder)
-        self.photos = self.folder / "photos"
-        (self.photos / "deep").mkdir(parents=True)
+        super().setUp()
+        (self.photos / "deep").mkdir()
         for path in SAMPLES.glob("*.jpg"):
             kind = path.name.split("-")[0]
             if kind in ("mug", "candle"):
                 shutil.copy2(path, self.photos / "deep" if kind == "mug" else self.photos)
 
     def serve(self, *flags, model=SMALL_MODEL):
-        return Server("--library", str(self.photos), "--index", str(self.folder / "index.db"),
-                      "--follow-links-to", str(SAMPLES), *model, *flags)
+        return Keeper("--library", str(self.photos), "--collections", str(self.store), *model, *flags)
+
+    def collection(self, server):
+        """The address of the only collection."""
+        (only,) = server.get("/v1/collections")["collections"]
+        return f"/v1/collections/{only['id']}"
 
     def wait(self, server, condition):
         """The library's status as soon as it fulfils the condition."""
@@ -114,13 +113,15 @@ class LibraryTest(unittest.TestCase):
             self.assertEqual((len(document["results"]), document["searched"]), (3, 10))
             self.assertEqual(self.search(server, text="a mug", limit=3), document)
             self.assertIn("query is empty", self.search(server, 400, text=" ")["detail"])
-        # Another model: until its vectors are complete, the words of the old one are answered.
-        self.many_photos(200)
-        with self.serve(*store, model=("--model", MODEL)) as server:
-            self.wait(server, lambda status: status["done"] > 0)
+        # Another model: until its embeddings are complete, those of the old one answer.
+        with self.serve(*store, "--no-jobs", model=("--model", MODEL)) as server:
+            status = server.get("/v1/library")
+            self.assertEqual((status["model"], status["next_model"]["name"], status["images"]), (document["model"], MODEL, 10))
             self.assertEqual(self.search(server, text="a mug", limit=3), document)
+            self.assertEqual(self.search(server, image_id="candle-1.jpg")["model"], document["model"])
+        with self.serve(*store, model=("--model", MODEL)) as server:
             status = self.wait_until_idle(server)
-            self.assertEqual(status["model"]["name"], MODEL)
+            self.assertEqual((status["model"]["name"], status["next_model"]), (MODEL, None))
             self.assertEqual(self.search(server, image_id="candle-1.jpg")["model"]["name"], MODEL)
 
     def test_updates(self):
@@ -130,7 +131,8 @@ class LibraryTest(unittest.TestCase):
             shutil.copy(SAMPLES / "mug-1.jpg", self.photos / "new.jpg")
             (self.photos / "bad.jpg").write_bytes(b"no image")
             self.assertEqual(server.request("POST", "/v1/library/update").status, 200)
-            self.wait(server, lambda s: (s["images"], s["failed"]) == (10, 1))
+            status = self.wait_until_idle(server)
+            self.assertEqual([status[count] for count in ("images", "failed", "done", "total")], [10, 1, 2, 2])
             self.assertEqual(self.names(server, image_id="new.jpg", limit=2),
                              ["deep/mug-1.jpg", "new.jpg"])
             self.search(server, 404, image_id="candle-1.jpg")
@@ -147,12 +149,11 @@ class LibraryTest(unittest.TestCase):
             for photo in self.photos.rglob("*.jpg"):
                 if photo != kept:
                     photo.unlink()
-            for wrong in (update("?forget_missing=1"), update(body=b'{"forget_missing": 1}'),
+            for wrong in (update("?forget_missing=true"), update(body=b'{"forget_missing": 1}'),
                           update(body=b'{"forget": true}')):
                 self.assertEqual((wrong.status, wrong.json["field"][:6]), (422, "forget"))
             self.assertEqual(update(body=b'{"forget_missing": true').status, 400)
-            # As before there was a body to read: other types, and other parameters, are none.
-            self.assertEqual(update("?now=1", b"forget_missing=true", "text/plain").status, 200)
+            self.assertEqual(update("", b"forget_missing=true", "text/plain").status, 200)
             self.wait(server, lambda status: status["missing"] == 9 and status["state"] == "idle")
             self.assertEqual(update(body=b'{"forget_missing": true}').status, 200)
             self.wait(server, lambda status: (status["images"], status["missing"]) == (1, 0))
@@ -172,126 +173,100 @@ class LibraryTest(unittest.TestCase):
     @support.no_new_threads
     def test_a_disk_that_is_not_mounted(self):
         """Nearly everything is gone at once: it is kept, and said, until told to forget."""
-        with self.serve("--library-interval", "1", "--log-level", "info") as server:
+        with self.serve("--library-interval", "1") as server:
             self.wait_until_idle(server)
             away = self.folder / "away"
             self.photos.rename(away)
             self.photos.mkdir()
             status = self.wait(server, lambda status: status["missing"])
             self.assertEqual((status["missing"], status["images"]), (10, 10))
-            self.assertIn("10 of the 10 files", status["error"])
+            self.assertIn("Nearly all images (10) are missing", status["error"])
             self.assertIn("update it with forget_missing", status["error"])
             self.assertEqual(self.names(server, image_id="candle-1.jpg", limit=1), ["candle-1.jpg"])
-            self.assertRegex(server.read_log(), "warning library: 10 of the 10 files")
-            looks = server.read_log().count(LOOKED)
-            self.wait(server, lambda _: server.read_log().count(LOOKED) >= looks + 3)  # so two more have ended
-            self.assertEqual(server.read_log().count("10 of the 10 files"), 1)
             shutil.copy(SAMPLES / "clock-1.jpg", self.photos)  # what is new is embedded all the same
             self.assertEqual(self.wait(server, lambda s: s["images"] == 11)["missing"], 10)
             (self.photos / "clock-1.jpg").unlink()
             self.photos.rmdir()
             away.rename(self.photos)
             status = self.wait(server, lambda status: not status["missing"] and not status["error"])
-            self.assertEqual((status["images"], status["total"]), (10, 0))  # nothing was embedded
-            for path in self.photos.glob("**/*.jpg"):
-                path.unlink()
-            self.wait(server, lambda status: status["missing"] == 10)
-            wrong = server.request("POST", "/v1/library/update?forget_missing=maybe")
-            self.assertEqual((wrong.status, wrong.json["field"]), (422, "forget_missing"))
-            asked = server.request("POST", "/v1/library/update?forget_missing=true")
-            self.assertEqual(asked.status, 200)
-            self.wait(server, lambda s: (s["images"], s["missing"], s["error"]) == (0, 0, None))
+            self.assertEqual(status["images"], 10)
 
-    def damage(self, offset, size):
-        with open(self.folder / "index.db", "r+b") as index:
-            index.seek(offset)
-            index.write(bytes(range(1, 256)) * (size // 255 + 1))
-
-    def rows(self):
-        """{path: id} of the index's files."""
-        database = sqlite3.connect(self.folder / "index.db")
-        try:
-            return {os.fsdecode(path): number
-                    for path, number in database.execute("SELECT path, id FROM files")}
-        finally:
-            database.close()
-
-    def test_a_damaged_head_stops_nothing(self):
-        with self.serve() as server:
+    @support.no_new_threads
+    def test_nothing_hidden_or_added_is_revealed(self):
+        with self.serve(model=()) as server:
             self.wait_until_idle(server)
-        rows = self.rows()
-        self.damage(0, 100)
-        damaged = (self.folder / "index.db").read_bytes()
+            url = self.collection(server)
+            numbers = {name: number for number, name in server.names(url).items()}
+            self.assertEqual(server.decide(url, kind="hide", images=[numbers["deep/mug-1.jpg"]]).status, 200)
+            group = server.group_of(url, "candle-1.jpg")
+            self.assertEqual(server.decide(url, kind="name", group=group, text="Zyxwv").status, 200)
+            self.assertTrue(server.get(url + "/search?text=Zyxwv")["images"])
+            self.assertEqual(self.names(server, text="Zyxwv"), [])
+            self.assertEqual(server.get("/v1/library")["images"], 9)
+            for query in ({"text": "mug", "threshold": 0}, {"image_id": "deep/mug-2.jpg"}):
+                document = self.search(server, **query)
+                self.assertEqual((document["searched"], len(document["results"])), (9, 9))
+                self.assertNotIn("deep/mug-1.jpg", str(document))
+            hidden, absent = (self.search(server, 404, image_id=f"deep/mug-{n}.jpg")["detail"] for n in (1, 9))
+            self.assertEqual(hidden.replace("-1", "-9"), absent)
+        with self.serve("--exclude", "deep", model=()) as server:  # the collection keeps these images
+            self.assertEqual(self.wait_until_idle(server)["images"], 5)
+            for query in ({"text": "mug", "threshold": 0}, {"image_id": "candle-1.jpg"}):
+                self.assertEqual({name[:6] for name in self.names(server, **query)}, {"candle"})
+            self.search(server, 404, image_id="deep/mug-2.jpg")
+
+    @support.no_new_threads
+    def test_only_admins_get_the_collection(self):
+        keys = ("--keys", str(self.folder / "keys.json"))
+        with self.serve() as server:
+            url = self.collection(server)
+        for rights, update_status in (("read", 403), ("write", 200)):
+            key = subprocess.check_output([support.PROGRAM, "keys", "create", rights, "--rights", rights, *keys,
+                                           "--collections", self.store], text=True).strip()
+            with self.serve("--require-key", "--share-collections", *keys) as server:
+                def ask(method, path, key=key):
+                    return server.request(method, path, headers={"Authorization": f"Bearer {key}"})
+
+                self.assertEqual(server.request("GET", "/v1/library").status, 401)
+                self.wait_for(lambda: ask("GET", "/v1/similar?image_id=candle-1.jpg").status == 200)
+                self.assertEqual(ask("POST", "/v1/library/update").status, update_status)
+                self.assertEqual(ask("GET", "/v1/collections").json["collections"], [])
+                self.assertEqual(ask("GET", url + "/images").status, 404)
+
+    def test_a_folder_has_one_collection(self):
+        with self.serve() as first, self.serve() as second:
+            self.assertEqual(self.wait_until_idle(second)["images"], 10)
+            url = self.collection(first)
+            self.assertEqual(first.get(url)["name"], "photos (library)")
+            elsewhere = self.folder / "elsewhere"
+            shutil.copytree(self.photos, elsewhere)
+            self.assertEqual(first.send_json("PATCH", url, {"folder": str(elsewhere)}, first.etag(url)).status, 200)
+            self.assertIn("relocated", self.search(second, 409, image_id="candle-1.jpg")["detail"])
+            self.assertEqual(second.request("POST", "/v1/library/update").status, 409)
+            status = second.get("/v1/library")
+            self.assertEqual((status["state"], "relocated" in status["error"]), ("off", True))
+            self.assertEqual(first.request("DELETE", url).status, 204)
+            url = first.create("Mine", folder=str(self.photos))
         with self.serve() as server:
             self.assertEqual(self.wait_until_idle(server)["images"], 10)
-            self.assertIn("index.db.damaged", server.read_log())
-        self.assertEqual(set(self.rows()), set(rows))
-        self.assertEqual((self.folder / "index.db.damaged").read_bytes(), damaged)
+            self.assertEqual(self.collection(server), url)
 
-    def test_damaged_pages_are_rebuilt_while_serving(self):
-        with self.serve() as server:
-            self.wait_until_idle(server)
-            rows = self.rows()
-            path = self.folder / "index.db"
-            database = sqlite3.connect(path)
-            database.execute("PRAGMA wal_checkpoint(TRUNCATE)")
-            database.execute("UPDATE folders SET path = path")  # the server reads the pages again
-            database.commit()
-            self.damage(path.stat().st_size - 16384, 1000)
-            database.close()
-            problem = self.search(server, 500, image_id="candle-1.jpg")
-            self.assertRegex(problem["request_id"], "^[0-9a-f]{16}$")
-            self.assertNotIn(str(self.folder), str(problem))
-            self.assertRegex(server.read_log(), f"error http: GET /v1/similar: .*{path}.*"
-                                                rf"\(request {problem['request_id']}\)\n")
-            files = [(f"{i}.jpg", (SAMPLES / f"mug-{i}.jpg").read_bytes()) for i in (1, 2)]
-            self.assertEqual(server.cluster(files).status, 200)
-            self.wait(server, lambda s: s["state"] == "idle" and s["images"] == 10)
-            self.assertEqual(len(self.names(server, image_id="candle-1.jpg")), 10)
-        after = self.rows()
-        self.assertEqual(set(after), set(rows))
-        self.assertTrue((self.folder / "index.db.damaged").exists())
-
-    def many_photos(self, count):
-        samples = sorted(SAMPLES.glob("*.jpg"))
-        for i in range(count):
-            (self.photos / f"many{i:04}.jpg").symlink_to(samples[i % len(samples)])
-
-    def test_a_new_model_is_swapped_in_when_its_vectors_are_complete(self):
-        with self.serve(model=()) as server:
-            old = self.wait_until_idle(server)["model"]
-        data = self.folder / "share"
-        shutil.copytree(ROOT / "models", data / "models")
-        (data / "concepts").symlink_to(ROOT / "data" / "concepts")
-        (data / "weights").symlink_to(ROOT / "deps" / "models")
-        path = data / "models" / f"{MODEL}.json"
-        path.write_text(path.read_text().replace('"version": "1"', '"version": "2"'))
-        self.many_photos(200)
-        with self.serve("--data-dir", str(data), model=()) as server:
-            status = self.wait(server, lambda status: status["done"] > 0)
-            self.assertEqual(status["model"], old)
-            self.assertEqual(status["images"], 10)
-            self.assertEqual(status["next_model"]["id"], f"{MODEL}@2")
-            document = self.search(server, image_id="deep/mug-1.jpg", limit=1)
-            self.assertEqual((document["model"], document["searched"]), (old, 10))
-            status = self.wait(server, lambda status: not status["next_model"])
-            self.assertEqual((status["model"]["id"], status["images"]), (f"{MODEL}@2", 210))
-            document = self.search(server, image_id="deep/mug-1.jpg", limit=1)
-            self.assertEqual((document["model"], document["searched"]), (status["model"], 210))
-
-    def test_stops_in_the_middle_and_goes_on(self):
-        self.many_photos(3000)
-        with self.serve() as server:
-            self.wait(server, lambda status: status["done"] >= 130)
+    @support.no_new_threads
+    def test_searches_wait_for_the_first_update(self):
+        with self.serve("--no-jobs") as server:
+            status = server.get("/v1/library")
+            self.assertEqual((status["state"], status["model"], status["images"]), ("updating", None, 0))
             self.search(server, 503, image_id="deep/mug-1.jpg")
-            self.assertEqual(server.stop(), 0)
-        for path in self.photos.glob("many*.jpg"):
-            if path.name > "many0150":
-                path.unlink()
-        with self.serve() as server:
-            status = self.wait_until_idle(server)
-            self.assertLess(status["total"], 160)  # what was done was kept
-            self.assertEqual(status["images"], 160)
+        shutil.rmtree(self.photos)
+        self.photos.mkdir()
+        with self.serve() as server:  # an empty folder is complete too
+            self.assertEqual(self.wait_until_idle(server)["images"], 0)
+
+    @local_store_only
+    @support.no_new_threads
+    def test_no_place_for_the_collection(self):
+        with self.assertRaisesRegex(RuntimeError, "--library needs a store"):
+            Server("--library", str(self.photos), *SMALL_MODEL, environment={"XDG_DATA_HOME": str(self.photos / "candle-1.jpg")})
 
     @support.no_new_threads
     def test_server_without_a_library(self):
@@ -304,7 +279,7 @@ class LibraryTest(unittest.TestCase):
     def test_folder_that_is_none(self):
         for path in (self.folder / "gone", self.photos / "candle-1.jpg"):
             with self.assertRaisesRegex(RuntimeError, f"--library: .*{path}"):
-                Server("--library", str(path), "--index", str(self.folder / "index.db"))
+                Server("--library", str(path))
 
 
 if __name__ == "__main__":

@@ -188,7 +188,7 @@ class Links(Served):
         self.assertEqual(set(self.numbers()), self.OWN)
 
     def test_the_library_leaves_them_out_too(self):
-        with support.Server("--library", str(self.photos), "--index", str(self.folder / "index.db"), *support.SMALL_MODEL) as server:
+        with support.Server("--library", str(self.photos), *support.SMALL_MODEL) as server:
             self.wait_for(lambda: server.request("GET", "/v1/library").json["model"])
             self.wait_for(lambda: server.request("GET", "/v1/library").json["state"] == "idle")
             self.assertEqual(server.request("GET", "/v1/library").json["images"], len(self.OWN))

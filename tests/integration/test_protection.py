@@ -86,7 +86,7 @@ class Protection(CollectionTest):
         library = self.folder / "secret place" / "of secret things" / "library"
         library.mkdir(parents=True)
         key = self.keys("create", "anna")
-        with self.guard("--require-key", "--library", str(library), "--index", str(self.folder / "index.db")) as server:
+        with self.guard("--require-key", "--library", str(library)) as server:
             server.key = key
             library.rmdir()
             server.request("POST", "/v1/library/update")

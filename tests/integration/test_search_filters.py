@@ -75,7 +75,7 @@ class SearchFilters(CollectionTest):
     def serve_both(self):
         """Gives the server, and a function that asks its library and its collection, which must agree."""
         self.run_program("collections", "add", self.photos, "--collections", self.store, "--describer", "none")
-        with Keeper("--collections", str(self.store), "--library", str(self.photos), "--index", str(self.index),
+        with Keeper("--collections", str(self.store), "--library", str(self.photos),
                     "--describer", "none", *self.model) as server:
             deadline = time.monotonic() + PATIENCE_S
             while not server.get("/v1/library")["model"]:

@@ -60,22 +60,8 @@ class TextSearch(unittest.TestCase):
         names = (os.path.relpath(hit["image_id"], self.photos) for hit in self.search(*arguments)["results"])
         return [self.kinds.get(name, name) for name in names]
 
-    def multiply(self, name):
-        """Add 10,000 links to an indexed photo, without embedding them."""
-        database = sqlite3.connect(self.index)
-        originals = database.execute("SELECT id FROM files WHERE path = ?", (name.encode(),)).fetchall()
-        with database:
-            for i in range(10000):
-                os.link(self.photos / name, self.photos / f"x{i}.jpg")
-                for (original,) in originals:
-                    row = database.execute("INSERT INTO files (generation, path, size, mtime_ns, reading, facts_stamp) "
-                                           "SELECT generation, ?, size, mtime_ns, reading, facts_stamp FROM files WHERE id = ?",
-                                           (f"x{i}.jpg".encode(), original)).lastrowid
-                    database.execute("INSERT INTO vectors SELECT ?, vector FROM vectors WHERE file = ?", (row, original))
-        database.close()
-
     def serve(self, *flags):
-        return Server("--library", str(self.photos), "--index", str(self.index), "--describer", "none", *self.store, *flags)
+        return Server("--library", str(self.photos), "--describer", "none", *self.store, *flags)
 
     def wait(self, server, condition):
         end = time.monotonic() + support.ANSWER_TIMEOUT_S
@@ -192,18 +178,6 @@ class WithoutDownload(TextSearch):
             self.assertEqual((document["english"], document["unknown_words"], document["results"]), ("puppy Zé", ["Zé"], []))
             self.assertEqual(server.request("GET", "/v1/search?text=a&language=de").status, 422)
 
-    def test_a_large_library_is_searched_in_memory(self):
-        self.add_samples("mug", "mushroom")
-        self.search("mug")
-        self.multiply("009.jpg")
-        with self.serve("--log-level", "info") as server:
-            self.wait(server, lambda _: "10010 embeddings of efficientnet-lite2 are in memory" in server.read_log())
-            for words in ("mug", "x 77", "1999", "mug not in 1999"):
-                self.assert_same_results(self.ask(server, text=words), self.search(words, "--no-update"))
-            (self.photos / "000.jpg").rename(self.photos / "Zoe.jpg")
-            server.request("POST", "/v1/library/update")
-            self.wait(server, lambda _: self.ask(server, text="Zoe")["results"])
-
     @unittest.skipUnless((PHOTO_SETS / "concepts").is_dir(), "no reference data at ICA_TEST_PHOTOS")
     def test_real_photos(self):
         for kind in ("child", "dog", "waterfall", "pizza", "car"):
@@ -314,17 +288,9 @@ class Reranking(TextSearch):
             self.assertEqual((status["refiner"]["name"], status["model"]["name"]), (SIGLIP, "efficientnet-lite2"))
             document = self.ask(server, text="a mug on a table", threshold=0)
             self.assertEqual(document["pending"], 0)
+            for model in ("efficientnet-lite2", SIGLIP):
+                self.run_program("index", "update", "--index", self.index, "--model", model, self.photos)
             self.assert_same_results(document, self.search("a mug on a table", "--threshold", "0", "--no-update"))
-
-    def test_a_large_library_follows_its_folder(self):
-        for model in ("efficientnet-lite2", SIGLIP):
-            self.run_program("index", "update", "--index", self.index, "--model", model, self.photos)
-        self.multiply("064.jpg")
-        (self.photos / "000.jpg").rename(self.photos / "new.jpg")  # as many images as before
-        with self.serve("--log-level", "info") as server:
-            self.wait(server, lambda _: server.read_log().count(f"10065 embeddings of {SIGLIP} are in memory") == 2)
-            for words in ("mug", "new"):
-                self.assert_same_results(self.ask(server, text=words, threshold=0), self.search(words, "--threshold", "0", "--no-update"))
 
 
 if __name__ == "__main__":

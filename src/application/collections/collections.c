@@ -138,9 +138,9 @@ enum ica_status ica_collections_check_settings(const struct ica_collections *sel
     return status ? status : ica_categories_check(&engine, &options, err);
 }
 
-/* Open the folder to get its canonical path: absolute, with links resolved. */
-static enum ica_status resolve_folder(struct ica_collections *self, const char *path,
-                                      char out[ICA_MAX_COLLECTION_PATH], struct ica_error *err)
+enum ica_status ica_collections_resolve_folder(struct ica_collections *self, const char *path,
+                                               char out[ICA_MAX_COLLECTION_PATH],
+                                               struct ica_error *err)
 {
     struct ica_image_folder *folder = NULL;
     enum ica_status status = self->config.open_folder(self->config.context, path, &folder, err);
@@ -166,7 +166,7 @@ enum ica_status ica_collections_create(struct ica_collections *self, const char 
         status = ica_collections_check_settings(self, settings, err);
     }
     if (!status && *path) {
-        status = resolve_folder(self, path, out->folder, err);
+        status = ica_collections_resolve_folder(self, path, out->folder, err);
     }
     status = status ? status : ica_random_id(out->id, err);
     if (status) {
@@ -191,7 +191,7 @@ static enum ica_status resolve_new_folder(struct ica_collections *self, const ch
                                *path ? "This collection holds uploaded images and has no folder."
                                      : "The folder's path is empty.");
     }
-    return status ? status : resolve_folder(self, path, out, err);
+    return status ? status : ica_collections_resolve_folder(self, path, out, err);
 }
 
 enum ica_status ica_collections_change(struct ica_collections *self, const char *id,

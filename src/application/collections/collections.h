@@ -101,6 +101,12 @@ enum ica_status ica_collections_vectors(struct ica_collections *self,
                                         struct ica_vector_table **out,
                                         struct ica_error *err) ICA_MUST_CHECK;
 
+/* The path by which a collection knows a folder: absolute, with links resolved. Fails like
+ * `open_folder`. */
+enum ica_status ica_collections_resolve_folder(struct ica_collections *self, const char *path,
+                                               char out[ICA_MAX_COLLECTION_PATH],
+                                               struct ica_error *err) ICA_MUST_CHECK;
+
 /* Create a collection for the folder at `path`, or for uploads if `path` is "". `owner` is the id
  * of an API key, or "" for none. The collection starts with no images and one grouping with
  * `settings` (grouping_settings.h), which is yet to be computed. Fails with ICA_EINVALID (name too

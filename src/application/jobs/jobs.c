@@ -149,15 +149,12 @@ __attribute__((format(printf, 2, 3))) static void add_to_message(struct ica_job 
     va_end(args);
 }
 
-/* Summarise a successful update in the job's message. */
+/* Summarise a successful update in the job's counts and message. */
 static void write_summary(struct ica_job *job, const struct ica_collection_summary *summary)
 {
+    job->done = job->total = summary->n_seen + summary->n_failed;
     if (summary->n_missing > 0) {
-        (void)snprintf(
-            job->message, sizeof job->message,
-            "Nearly all images (%zu) are missing from the folder: check that the disk is mounted. "
-            "They stay in the collection until you update it with forget_missing.",
-            summary->n_missing);
+        add_to_message(job, ICA_MISSING_MESSAGE, summary->n_missing);
     } else if (summary->n_failed > 0) {
         (void)snprintf(job->message, sizeof job->message, "%zu image%s cannot be read. %.400s",
                        summary->n_failed, ica_plural(summary->n_failed), summary->failure);
@@ -179,6 +176,13 @@ static void write_summary(struct ica_job *job, const struct ica_collection_summa
                        "includes such files only with --follow-links-to.",
                        summary->n_outside, ica_plural(summary->n_outside));
     }
+}
+
+size_t ica_job_n_missing(const struct ica_job *job)
+{
+    size_t start = strcspn(ICA_MISSING_MESSAGE, "%");
+    bool has_count = strncmp(job->message, ICA_MISSING_MESSAGE, start) == 0;
+    return has_count ? strtoul(job->message + start, NULL, 10) : 0;
 }
 
 /* A background job goes back to the queue when its process ends or the store is unavailable. */

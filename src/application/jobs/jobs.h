@@ -44,6 +44,14 @@ enum ica_status ica_jobs_find(struct ica_jobs *jobs, const char *id, struct ica_
 enum ica_status ica_jobs_list(struct ica_jobs *jobs, const char *collection, ica_visit_job *visit,
                               void *context, struct ica_error *err) ICA_MUST_CHECK;
 
+/* How the message of a job begins that has kept the images of missing files. */
+#define ICA_MISSING_MESSAGE                                                                        \
+    "Nearly all images (%zu) are missing from the folder: check that the disk is mounted. "        \
+    "They stay in the collection until you update it with forget_missing."
+
+/* The number in that message, which is all that a job stores of them; else 0. */
+size_t ica_job_n_missing(const struct ica_job *job);
+
 /* Thread-safe. Fails like the store's queue_length. */
 enum ica_status ica_jobs_queue_length(struct ica_jobs *jobs, struct ica_queue_length *out,
                                       struct ica_error *err) ICA_MUST_CHECK;

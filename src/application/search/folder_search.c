@@ -3,7 +3,6 @@
  * that of the refiner (the re-ranking model) stays incomplete until an update fills it. */
 #include "application/search/folder_search.h"
 
-#include <math.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -12,10 +11,6 @@
 #include "base/memory.h"
 #include "base/scratch.h"
 #include "base/text.h"
-#include "domain/vectors/dot.h"
-
-#define MAX_LEVEL 127  /* largest int8 value; its square times ICA_MAX_DIM fits in an int32_t */
-#define BLOCK     1024 /* rows that a worker compares at a time */
 
 struct row {
     size_t folder;
@@ -26,8 +21,6 @@ struct row {
 struct embeddings {
     const struct ica_model *model; /* NULL: there are none */
     int64_t *generations;          /* index snapshot per folder; 0: none yet */
-    int8_t *levels;                /* rows quantized to int8; NULL: they are read from the index */
-    float *steps;                  /* quantization scale per row; 0 without an embedding */
 };
 
 struct ica_index_view {
@@ -47,22 +40,10 @@ struct visit {
     const struct ica_search_options *options;
     const struct embeddings *pass;
     const float *direction;
-    const int8_t *levels; /* the query vector, quantized */
-    float step;
     const bool *is_wanted;
     float *out; /* cosines, or one embedding */
     bool found;
 };
-
-struct ica_engine ica_engine_embedding_with(const struct ica_engine *engine,
-                                            struct ica_embedder *model)
-{
-    struct ica_engine copy = *engine;
-    copy.embedder = model;
-    copy.first_model = model == engine->embedder ? NULL : &engine->embedder->model;
-    copy.classifier = NULL;
-    return copy;
-}
 
 /* ---- Reading ---- */
 
@@ -124,42 +105,12 @@ static enum ica_status add_row(void *context, const struct ica_index_file *file,
     return ica_search_catalogue_add(&view->catalogue, path, file->notes, file->info, err);
 }
 
-/* Returns the quantization scale. */
-static float quantise(const float *vector, size_t dim, int8_t *levels)
-{
-    float largest = 0;
-    for (size_t i = 0; i < dim; i++) {
-        largest = fabsf(vector[i]) > largest ? fabsf(vector[i]) : largest;
-    }
-    float factor = largest > 0 ? MAX_LEVEL / largest : 0;
-    for (size_t i = 0; i < dim; i++) {
-        levels[i] = (int8_t)(vector[i] * factor + copysignf(0.5F, vector[i]));
-    }
-    return largest / MAX_LEVEL;
-}
-
-static enum ica_status pack_row(void *context, const struct ica_index_file *file,
-                                struct ica_error *err)
-{
-    const struct visit *visit = context;
-    size_t dim = visit->pass->model->dim;
-    size_t row = row_of(visit, file);
-    if (!ica_is_unit_length(file->vector, dim)) {
-        return ica_error_set(err, ICA_ECORRUPT, "The embedding of %.200s is damaged.", file->path);
-    }
-    if (row != SIZE_MAX) {
-        visit->pass->steps[row] = quantise(file->vector, dim, visit->pass->levels + row * dim);
-    }
-    return ICA_OK;
-}
-
 static enum ica_status read_pass(struct visit *visit, enum ica_search_pass which,
-                                 const struct ica_model *model, bool packed, struct ica_error *err)
+                                 const struct ica_model *model, struct ica_error *err)
 {
     struct ica_index_view *view = visit->view;
     struct embeddings *pass = &view->passes[which];
     enum ica_status status = ICA_OK;
-    visit->pass = pass;
     pass->model = model;
     pass->generations = ica_scratch_array(&view->memory, view->where.n, sizeof *pass->generations);
     for (size_t i = 0; i < view->where.n && pass->generations && !status; i++) {
@@ -172,20 +123,12 @@ static enum ica_status read_pass(struct visit *visit, enum ica_search_pass which
             status = ica_image_index_files(view->where.index, generation.id, add_row, visit, err);
         }
     }
-    if (packed) {
-        pass->levels = ica_scratch_array(&view->memory, view->n_rows, model->dim);
-        pass->steps = ica_scratch_array(&view->memory, view->n_rows, sizeof *pass->steps);
-    }
-    if (!status && view->memory.failed) {
-        return ica_error_nomem(err, "the embeddings");
-    }
-    return status || !packed ? status : visit_embeddings(visit, pack_row, err);
+    return !status && view->memory.failed ? ica_error_nomem(err, "the embeddings") : status;
 }
 
 enum ica_status ica_index_view_read(struct ica_index_view **out,
                                     const struct ica_indexed_folders *folders,
-                                    const struct ica_search_options *options, bool packed,
-                                    struct ica_error *err)
+                                    const struct ica_search_options *options, struct ica_error *err)
 {
     struct ica_index_view *view = *out = calloc(1, sizeof *view);
     if (!view) {
@@ -196,14 +139,8 @@ enum ica_status ica_index_view_read(struct ica_index_view **out,
     view->where = *folders;
     ica_search_catalogue_init(&view->catalogue);
     enum ica_status status =
-        read_pass(&visit, ICA_FIRST_PASS, &folders->engine->embedder->model, packed, err);
-    return status || !refiner ? status
-                              : read_pass(&visit, ICA_REFINED, &refiner->model, packed, err);
-}
-
-const char *ica_index_view_path(const struct ica_index_view *view, size_t row)
-{
-    return view->rows[row].file.path;
+        read_pass(&visit, ICA_FIRST_PASS, &folders->engine->embedder->model, err);
+    return status || !refiner ? status : read_pass(&visit, ICA_REFINED, &refiner->model, err);
 }
 
 void ica_index_view_free(struct ica_index_view *view)
@@ -227,7 +164,6 @@ struct source {
     struct ica_index_view *view;
     const struct ica_monitor *monitor;
     float embeddings[ICA_N_SEARCH_PASSES][ICA_MAX_DIM];
-    int8_t levels[ICA_MAX_DIM];
 };
 
 static enum ica_status compare_stored(void *context, const struct ica_index_file *file,
@@ -247,42 +183,16 @@ static enum ica_status compare_stored(void *context, const struct ica_index_file
     return status;
 }
 
-static void compare_packed(void *context, size_t block)
-{
-    const struct visit *visit = context;
-    size_t dim = visit->direction ? visit->pass->model->dim : 0;
-    size_t end = ica_size_min((block + 1) * BLOCK, visit->view->n_rows);
-    for (size_t row = block * BLOCK; row < end; row++) {
-        if (visit->is_wanted[row] && visit->pass->steps[row] > 0) {
-            const int8_t *levels = visit->pass->levels + row * dim;
-            int32_t sum = 0;
-            for (size_t i = 0; i < dim; i++) {
-                sum += visit->levels[i] * levels[i];
-            }
-            visit->out[row] = visit->step * visit->pass->steps[row] * (float)sum;
-        }
-    }
-}
-
 static enum ica_status scan(struct ica_search_source *base, enum ica_search_pass pass,
                             const float *direction, const bool is_wanted[], float cosines[],
                             struct ica_error *err)
 {
     struct source *self = (struct source *)base;
     struct ica_index_view *view = self->view;
-    struct visit visit = {.view = view,
-                          .pass = &view->passes[pass],
-                          .direction = direction,
-                          .levels = self->levels,
-                          .is_wanted = is_wanted};
+    struct visit visit = {
+        .view = view, .pass = &view->passes[pass], .direction = direction, .is_wanted = is_wanted};
     visit.out = cosines;
-    if (!visit.pass->levels) {
-        return visit_embeddings(&visit, compare_stored, err);
-    }
-    visit.step = direction ? quantise(direction, visit.pass->model->dim, self->levels) : 0;
-    ica_parallel_run(&view->where.engine->executor->parallel, (view->n_rows + BLOCK - 1) / BLOCK,
-                     compare_packed, &visit);
-    return ICA_OK;
+    return visit_embeddings(&visit, compare_stored, err);
 }
 
 static enum ica_status copy_embedding(void *context, const struct ica_index_file *file,
@@ -295,7 +205,6 @@ static enum ica_status copy_embedding(void *context, const struct ica_index_file
     return ICA_OK;
 }
 
-/* Reads from the index even in a quantized view, because the index is exact and up to date. */
 static enum ica_status embedding(struct ica_search_source *base, enum ica_search_pass pass,
                                  size_t row, const float **out, struct ica_error *err)
 {
@@ -317,8 +226,10 @@ static enum ica_status refine(struct ica_search_source *base, const size_t rows[
 {
     const struct source *self = (const struct source *)base;
     const struct ica_indexed_folders *where = &self->view->where;
-    struct ica_engine engine =
-        ica_engine_embedding_with(where->engine, ica_text_search_refiner(where->engine));
+    struct ica_engine engine = *where->engine;
+    engine.embedder = ica_text_search_refiner(where->engine);
+    engine.first_model = &where->engine->embedder->model;
+    engine.classifier = NULL;
     struct ica_index_update update = {
         .index = where->index, .engine = &engine, .monitor = self->monitor};
     struct ica_index_summary summary = {0};

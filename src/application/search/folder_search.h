@@ -20,19 +20,15 @@ struct ica_indexed_folders {
 /* The images of some folders, as the index has them at one moment. */
 struct ica_index_view;
 
-/* `options` say which files count. A `packed` view holds the embeddings in memory as int8, which is
- * several times faster to scan, and exact enough to choose candidates. `*out` is to be freed
- * whatever is returned. Fails like ica_search_folder(). */
+/* `options` say which files count. `*out` is to be freed whatever is returned. Fails like
+ * ica_search_folder(). */
 enum ica_status ica_index_view_read(struct ica_index_view **out,
                                     const struct ica_indexed_folders *folders,
-                                    const struct ica_search_options *options, bool packed,
+                                    const struct ica_search_options *options,
                                     struct ica_error *err) ICA_MUST_CHECK;
 
-/* The path of a row's image, relative to its folder. */
-const char *ica_index_view_path(const struct ica_index_view *view, size_t row);
-
 /* Run `search`, which needs no source or engine, and copy its hits into the all-zero `hits`. With a
- * `monitor`, the best candidates are embedded now; without, it is thread-safe. Fails like the
+ * `monitor`, the best candidates are embedded now. Fails like the
  * search and like an update of the index. */
 enum ica_status ica_index_view_search(struct ica_index_view *view, struct ica_text_search search,
                                       const struct ica_monitor *monitor,
@@ -42,9 +38,5 @@ enum ica_status ica_index_view_search(struct ica_index_view *view, struct ica_te
 
 /* Accepts NULL. */
 void ica_index_view_free(struct ica_index_view *view);
-
-/* A copy of `engine` that embeds with `model` and does nothing else. */
-struct ica_engine ica_engine_embedding_with(const struct ica_engine *engine,
-                                            struct ica_embedder *model);
 
 #endif

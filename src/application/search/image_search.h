@@ -57,12 +57,6 @@ enum ica_status ica_search_query_image(struct ica_search_query *out,
                                        struct ica_buffer *file,
                                        struct ica_error *err) ICA_MUST_CHECK;
 
-/* Build a query from the stored embedding of `path` in a generation (snapshot) of the index. Fails
- * with ICA_ENOTFOUND, or an error of the index. */
-enum ica_status ica_search_query_stored(struct ica_search_query *out, struct ica_image_index *index,
-                                        const struct ica_index_generation *generation,
-                                        const char *path, struct ica_error *err) ICA_MUST_CHECK;
-
 void ica_search_query_clear(struct ica_search_query *query);
 
 /* Merge the nearest images of `folder` into `hits`, tagged with `number`, keeping only the best of

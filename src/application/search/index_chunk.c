@@ -157,7 +157,6 @@ static enum ica_status embed(struct chunk *chunk, const struct ica_chunk_file fi
         .engine = chunk->update->engine,
         .folder = chunk->update->folder,
         .monitor = chunk->update->monitor,
-        .is_background = chunk->update->is_background,
         .done = done,
         .total = total,
         .sink = take_result,

@@ -43,16 +43,14 @@ static enum ica_status choose_generation(struct work *work, struct ica_error *er
 /* ---- What is gone -----------------------------------------------------------------------------
  */
 
-enum ica_status ica_index_tell_missing(const struct ica_index_update *update,
-                                       const struct ica_index_summary *summary, const char *folder,
+enum ica_status ica_index_tell_missing(const struct ica_index_summary *summary, const char *folder,
                                        struct ica_error *err)
 {
     return ica_error_set(
         err, ICA_ENOTFOUND,
         "%zu of the %zu files in %.200s are missing: check that the disk is mounted. They stay in "
-        "the index until you update it with %s.",
-        summary->n_missing, summary->n_known, folder,
-        update->is_from_cli ? "--forget-missing" : "forget_missing");
+        "the index until you update it with --forget-missing.",
+        summary->n_missing, summary->n_known, folder);
 }
 
 static void note_loss(struct work *work, const struct ica_index_changes *changes)
@@ -88,7 +86,7 @@ static enum ica_status forget_gone(struct work *work, struct ica_error *err)
     struct ica_index_summary *summary = work->summary;
     enum ica_status status = work->update->forgets_missing ? ICA_OK : look_for_loss(work, err);
     if (!status && summary->n_missing > 0 && summary->is_new) {
-        return ica_index_tell_missing(work->update, summary, work->update->folder->path, err);
+        return ica_index_tell_missing(summary, work->update->folder->path, err);
     }
     if (status || summary->n_missing > 0 || work->changes.n_gone == 0) {
         return status;
@@ -99,44 +97,20 @@ static enum ica_status forget_gone(struct work *work, struct ica_error *err)
                                  err);
 }
 
-static int compare_path(const void *path, const void *file)
-{
-    return strcmp(path, ((const struct ica_folder_file *)file)->path);
-}
-
-/* The next file that is not kept: an urgent one, else the first from `*cursor` on. There is one. */
-static size_t next_changed(const struct work *work, size_t *cursor)
-{
-    const struct ica_index_update *update = work->update;
-    const struct ica_folder_file *files = work->files.items;
-    char path[ICA_MAX_INDEX_PATH];
-    while (update->next_urgent && update->next_urgent(update->urgent_context, path)) {
-        const struct ica_folder_file *file =
-            bsearch(path, files, work->files.n_items, sizeof *files, compare_path);
-        if (file && !work->changes.is_kept[file - files]) {
-            return (size_t)(file - files);
-        }
-    }
-    while (work->changes.is_kept[*cursor]) {
-        ++*cursor;
-    }
-    return *cursor;
-}
-
 /* Embed all that is not kept, one chunk after the other. */
 static enum ica_status embed_changed(struct work *work, struct ica_error *err)
 {
     struct ica_chunk_file chunk[ICA_BATCH_FILES];
-    size_t batch_files = work->update->batch_files ? work->update->batch_files : ICA_BATCH_FILES;
     size_t total = work->files.n_items - work->changes.n_kept;
     size_t done = 0;
-    size_t cursor = 0;
+    size_t i = 0;
     enum ica_status status = ICA_OK;
     while (done < total && !status) {
-        size_t n = ica_size_min(batch_files, total - done);
-        for (size_t k = 0; k < n; k++) {
-            size_t i = next_changed(work, &cursor);
-            work->changes.is_kept[i] = true;
+        size_t n = ica_size_min(ICA_BATCH_FILES, total - done);
+        for (size_t k = 0; k < n; k++, i++) {
+            while (work->changes.is_kept[i]) {
+                i++;
+            }
             chunk[k] = (struct ica_chunk_file){
                 .file = &work->files.items[i],
                 .beside = ica_fact_files_of(&work->changes.sidecars, work->files.items[i].path),

@@ -29,14 +29,7 @@ struct ica_index_update {
     void (*tell)(void *context, const char *path, const struct ica_error *reason);
     void *tell_context;
     bool forgets_missing; /* drop missing files even if nearly all are missing */
-    bool is_from_cli;     /* messages then name the flag instead of the API's field */
     bool verifies;        /* read all vectors, to find and replace damaged ones */
-    bool is_background;   /* other work goes first */
-    size_t batch_files;   /* written together, at most ICA_BATCH_FILES; 0: that many */
-    /* Called whenever a batch has room: true if it put into `path` a file to embed first. May be
-     * NULL. */
-    bool (*next_urgent)(void *context, char path[ICA_MAX_INDEX_PATH]);
-    void *urgent_context;
 };
 
 struct ica_index_summary {
@@ -61,8 +54,7 @@ enum ica_status ica_index_update_run(const struct ica_index_update *update,
                                      struct ica_error *err) ICA_MUST_CHECK;
 
 /* Set `err` to the message about the missing files of `folder`. Returns ICA_ENOTFOUND. */
-enum ica_status ica_index_tell_missing(const struct ica_index_update *update,
-                                       const struct ica_index_summary *summary, const char *folder,
+enum ica_status ica_index_tell_missing(const struct ica_index_summary *summary, const char *folder,
                                        struct ica_error *err);
 
 #endif

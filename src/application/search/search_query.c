@@ -69,36 +69,6 @@ enum ica_status ica_search_query_image(struct ica_search_query *out,
     return status ? status : normalise(out, err);
 }
 
-struct stored {
-    struct ica_search_query *query;
-    bool found;
-};
-
-static enum ica_status take_stored(void *context, const struct ica_index_file *file,
-                                   struct ica_error *err)
-{
-    struct stored *stored = context;
-    (void)err;
-    stored->found = true;
-    memcpy(stored->query->vector, file->vector, stored->query->model.dim * sizeof *file->vector);
-    return ICA_OK;
-}
-
-enum ica_status ica_search_query_stored(struct ica_search_query *out, struct ica_image_index *index,
-                                        const struct ica_index_generation *generation,
-                                        const char *path, struct ica_error *err)
-{
-    struct stored stored = {.query = out};
-    enum ica_status status = init(out, &generation->model, err);
-    if (!status) {
-        status = ica_image_index_vectors(index, generation->id, path, take_stored, &stored, err);
-    }
-    if (!status && !stored.found) {
-        status = ica_error_set(err, ICA_ENOTFOUND, "Image %.300s not found in the index.", path);
-    }
-    return status ? status : normalise(out, err);
-}
-
 void ica_search_query_clear(struct ica_search_query *query)
 {
     free(query->vector);

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Use case: text search, over any source of images: indexed folders, the server's library, or a
- * collection. The dates and places of the text select images, and its other words rank them. */
+/* Use case: text search, over any source of images: indexed folders or a collection.
+ * The dates and places of the text select images, and its other words rank them. */
 #ifndef ICA_APPLICATION_SEARCH_TEXT_SEARCH_H
 #define ICA_APPLICATION_SEARCH_TEXT_SEARCH_H
 

@@ -84,7 +84,7 @@ static void tell_missing(const struct ica_index_update *update,
 {
     struct ica_error error = {0};
     if (summary->n_missing > 0) {
-        (void)ica_index_tell_missing(update, summary, update->folder->given, &error);
+        (void)ica_index_tell_missing(summary, update->folder->given, &error);
         ica_complain("%s", error.text);
         ica_complain("  image-cluster-ai index update --forget-missing DIR");
     }
@@ -110,7 +110,6 @@ static enum ica_status update_folder(struct ica_image_folder *folder,
         .tell = warn,
         .tell_context = &warnings,
         .forgets_missing = settings->forget_missing,
-        .is_from_cli = true,
         .verifies = verifies,
     };
     enum ica_status status = ica_index_update_run(&update, &summary, err);

@@ -98,7 +98,7 @@ static enum ica_status ask_by_text(struct job *job, const struct ica_search_opti
                                                 job->folders.n};
     bool embeds = !job->settings->no_update && !job->index->is_read_only;
     ica_progress_init(&progress, job->engine.clock, 0, job->settings->quiet);
-    enum ica_status status = ica_index_view_read(&view, &folders, options, false, err);
+    enum ica_status status = ica_index_view_read(&view, &folders, options, err);
     if (!status) {
         status = ica_index_view_search(view, text_search_of(job), embeds ? &progress.monitor : NULL,
                                        &job->found.text, &job->found.hits, err);

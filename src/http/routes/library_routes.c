@@ -1,8 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The folder that the server keeps indexed. */
+/* The four routes of the server's library. */
 #include <stdlib.h>
 #include <string.h>
 
+#include "application/collections/library.h"
 #include "base/base64.h"
 #include "base/memory.h"
 #include "base/text.h"
@@ -18,12 +19,21 @@
 
 static const char no_library[] = "This server has no library. Start it with --library DIR.";
 
+/* A library whose collection is gone is refused like none at all. */
+static enum MHD_Result reply_failure(struct ica_http_request *request,
+                                     const struct ica_error *error)
+{
+    return error->status == ICA_ECONFLICT
+               ? ica_http_reply_refusal(request, MHD_HTTP_CONFLICT, error->text)
+               : ica_http_reply_failure(request, error);
+}
+
 /* ---- GET /v1/library --------------------------------------------------------------------------
  */
 
-static json_t *model_or_null(bool has_model, const struct ica_model *model)
+static json_t *model_or_null(const struct ica_model *model)
 {
-    return has_model ? ica_json_model(model) : json_null();
+    return model ? ica_json_model(model) : json_null();
 }
 
 static json_t *text_or_null(const char *text)
@@ -40,18 +50,18 @@ static enum MHD_Result reply_status(struct ica_http_request *request,
     char error[ICA_MAX_ERROR_TEXT];
     (void)ica_http_hide_paths_from(request, status->error, error);
     return ica_http_reply_value(
-        request, json_pack("{s:o, s:s, s:o, s:I, s:I, s:I, s:I, s:I, s:o, s:o, s:I, s:o}",     //
-                           "folder", text_or_null(status->folder),                             //
-                           "state", state,                                                     //
-                           "model", model_or_null(status->is_ready, &status->model),           //
-                           "images", (json_int_t)status->n_images,                             //
-                           "failed", (json_int_t)status->n_failed,                             //
-                           "missing", (json_int_t)status->n_missing,                           //
-                           "done", (json_int_t)status->done,                                   //
-                           "total", (json_int_t)status->total,                                 //
-                           "next_model", model_or_null(status->has_next, &status->next),       //
-                           "refiner", model_or_null(status->refiner != NULL, status->refiner), //
-                           "refined", (json_int_t)status->n_refined,                           //
+        request, json_pack("{s:o, s:s, s:o, s:I, s:I, s:I, s:I, s:I, s:o, s:o, s:I, s:o}", //
+                           "folder", text_or_null(status->folder),                         //
+                           "state", state,                                                 //
+                           "model", model_or_null(status->model),                          //
+                           "images", (json_int_t)status->n_images,                         //
+                           "failed", (json_int_t)status->n_failed,                         //
+                           "missing", (json_int_t)status->n_missing,                       //
+                           "done", (json_int_t)status->done,                               //
+                           "total", (json_int_t)status->total,                             //
+                           "next_model", model_or_null(status->next),                      //
+                           "refiner", model_or_null(status->refiner),                      //
+                           "refined", (json_int_t)status->n_refined,                       //
                            "error", text_or_null(error)));
 }
 
@@ -64,6 +74,10 @@ enum MHD_Result ica_http_library_reply(struct ica_http_request *request)
         return reply_status(request, &status, "off");
     }
     enum ica_status result = ica_library_status(library, &status, &error);
+    if (result == ICA_ECONFLICT) {
+        memcpy(status.error, error.text, sizeof status.error);
+        return reply_status(request, &status, "off");
+    }
     return result ? ica_http_reply_failure(request, &error)
                   : reply_status(request, &status, status.is_updating ? "updating" : "idle");
 }
@@ -71,24 +85,22 @@ enum MHD_Result ica_http_library_reply(struct ica_http_request *request)
 /* ---- POST /v1/library/update ------------------------------------------------------------------
  */
 
-static const struct ica_option forget_missing = {
-    .name = "forget_missing", .type = ICA_OPTION_CHOICE, .choices = ica_http_truths};
-
 enum MHD_Result ica_http_library_update_reply(struct ica_http_request *request)
 {
-    int is_asked = false; /* in the address */
-    bool forgets = false; /* in the body */
+    bool forgets = false;
+    struct ica_error error = {0};
     struct ica_http_members members = ica_http_members_of(request);
-    (void)ica_http_member_flag(&members, forget_missing.name, &forgets);
-    if (!ica_http_members_end(&members) ||
-        !ica_http_parameter_read(request, &forget_missing, &is_asked)) {
+    (void)ica_http_member_flag(&members, "forget_missing", &forgets);
+    if (!ica_http_members_end(&members) || !ica_http_parameters_read(request, NULL, 0, NULL)) {
         return ica_http_reply_problem(request);
     }
     if (!request->service->config.library) {
         return ica_http_reply_refusal(request, MHD_HTTP_CONFLICT, no_library);
     }
-    ica_library_request_update(request->service->config.library, forgets || is_asked);
-    return ica_http_library_reply(request);
+    enum ica_status status =
+        ica_library_request_update(request->service->config.library,
+                                   forgets ? ICA_UPDATE_FORGETTING : ICA_UPDATE_USUAL, &error);
+    return status ? reply_failure(request, &error) : ica_http_library_reply(request);
 }
 
 /* ---- GET /v1/search, GET /v1/similar ----------------------------------------------------------
@@ -129,19 +141,34 @@ static const struct ica_option for_an_image[] = {
 };
 /* clang-format on */
 
-static enum MHD_Result reply_hits(struct ica_http_request *request,
-                                  const struct ica_library_query *query,
-                                  const struct ica_library_answer *found, size_t offset)
+static void add_text_members(const struct ica_collection_hits *hits,
+                             struct ica_search_answer *answer)
 {
-    const struct ica_search_hits *hits = &found->hits;
+    answer->english = hits->english ? hits->english : "";
+    answer->filters = &hits->filters;
+    answer->unknown_words = hits->unknown_words;
+    answer->n_unknown_words = hits->n_unknown_words;
+    answer->refiner = hits->refiner;
+    answer->n_pending = hits->n_pending;
+    answer->has_more = hits->has_more;
+    answer->has_weaker = hits->has_weaker;
+}
+
+static enum MHD_Result reply_hits(struct ica_http_request *request,
+                                  const struct search_parameters *parameters,
+                                  const struct ica_library_answer *result)
+{
+    const char *image_id = parameters->image_id;
+    size_t offset = (size_t)parameters->offset;
+    const struct ica_search_hits *hits = &result->hits;
     size_t n = 0;
     struct ica_error error = {0};
     char **ids = ica_array_new(hits->n_items, sizeof *ids);
     struct ica_search_result *results = ica_array_new(hits->n_items, sizeof *results);
     struct ica_buffer body = {.max_bytes = MAX_ANSWER_BYTES};
     char **bytes = ica_array_new(hits->n_items, sizeof *bytes);
-    char *like = query->like ? ica_text_copy_exact(query->like, strlen(query->like)) : NULL;
-    enum ica_status status = ids && bytes && results && (like || !query->like)
+    char *like = image_id ? ica_text_copy_exact(image_id, strlen(image_id)) : NULL;
+    enum ica_status status = ids && bytes && results && (like || !image_id)
                                  ? ICA_OK
                                  : ica_error_nomem(&error, "the answer");
     for (; offset + n < hits->n_items && !status; n++) {
@@ -159,14 +186,16 @@ static enum MHD_Result reply_hits(struct ica_http_request *request,
     }
     if (!status) {
         struct ica_search_answer answer = {
-            .model = &found->model,
-            .words = query->words,
+            .model = result->found.model,
+            .words = parameters->text,
             .image = like,
             .n_searched = hits->n_searched,
             .n_results = n,
             .results = results,
         };
-        ica_text_results_report(&found->text, &answer);
+        if (parameters->text) {
+            add_text_members(&result->found, &answer);
+        }
         status = request->service->config.search_json->write(&answer, &body, &error);
     }
     ica_texts_free(ids, n);
@@ -179,25 +208,22 @@ static enum MHD_Result reply_hits(struct ica_http_request *request,
 static enum MHD_Result search(struct ica_http_request *request,
                               const struct search_parameters *parameters)
 {
-    const struct ica_library_query query = {.words = parameters->text,
-                                            .like = parameters->image_id,
-                                            .reach = parameters->reach,
-                                            .language = (enum ica_language)parameters->language};
-    const struct ica_search_options options = {
+    const struct ica_collection_query query = {
+        .words = parameters->text,
+        .language = (enum ica_language)parameters->language,
+        .reach = parameters->reach,
         .limit = (size_t)(parameters->offset + parameters->limit),
         .threshold = parameters->threshold,
-        .recursive = true,
     };
     struct ica_library_answer answer = {0};
     struct ica_error error = {0};
     if (!request->service->config.library) {
         return ica_http_reply_refusal(request, MHD_HTTP_CONFLICT, no_library);
     }
-    enum ica_status status =
-        ica_library_search(request->service->config.library, &query, &options, &answer, &error);
-    enum MHD_Result result = status
-                                 ? ica_http_reply_failure(request, &error)
-                                 : reply_hits(request, &query, &answer, (size_t)parameters->offset);
+    enum ica_status status = ica_library_search(request->service->config.library, query,
+                                                parameters->image_id, &answer, &error);
+    enum MHD_Result result =
+        status ? reply_failure(request, &error) : reply_hits(request, parameters, &answer);
     ica_library_answer_clear(&answer);
     return result;
 }

@@ -10,7 +10,6 @@
 #include "application/jobs/jobs.h"
 #include "application/models/model_change.h"
 #include "application/runs/cluster_images.h"
-#include "application/search/library.h"
 #include "ports/event_log.h"
 #include "ports/fetcher.h"
 #include "ports/key_store.h"
@@ -21,6 +20,7 @@
 #define ICA_DEFAULT_HTTP_IDLE_TIMEOUT_S 30
 
 struct ica_http_route;
+struct ica_library;
 
 /* Strings are borrowed until the server is closed. */
 struct ica_http_config {
@@ -38,7 +38,7 @@ struct ica_http_config {
     const char *version;
     uint64_t max_pixels; /* the decoder's limit per image */
     size_t max_requests; /* requests processed concurrently */
-    /* For GET /v1/search and related routes; NULL: no library (indexed folder) */
+    /* For GET /v1/search and related routes; NULL: no library */
     struct ica_library *library;
     const struct ica_search_report *search_json;
     const struct ica_report *const *reports; /* for dataset exports; NULL ends the list */

@@ -156,7 +156,7 @@ void ica_check_storage(const struct ica_settings *settings, struct ica_checkup *
     } else if (!is_stateless || is_writable(store)) {
         check_location("models", store, "--models-dir", checkup);
     }
-    if (!is_stateless || *settings->library || *settings->index) {
+    if (!is_stateless || *settings->index) {
         check_index(settings, checkup);
     }
     check_collections(settings, checkup);

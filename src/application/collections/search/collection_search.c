@@ -13,6 +13,13 @@
 #include "domain/search/text_match.h"
 #include "domain/vectors/dot.h"
 
+static struct ica_embedder *embedder_of(const struct ica_collections *collections,
+                                        const struct ica_collection_query *query)
+{
+    return query->embedder ? query->embedder
+                           : ica_collections_config(collections)->engine->embedder;
+}
+
 /* ---- By image ---- */
 
 static enum ica_status refuse_unreadable(void *context, const struct ica_collection_image *image,
@@ -62,11 +69,11 @@ static enum ica_status add_vector(void *context, int64_t image, const float *vec
 
 /* The mean of the images' embeddings. */
 static enum ica_status add_images(const struct ica_collections_config *config, const char *id,
+                                  const struct ica_model *model,
                                   const struct ica_collection_query *query, float *out,
                                   struct ica_error *err)
 {
     struct ica_vector_store *vectors = config->store->vectors;
-    const struct ica_model *model = &config->engine->embedder->model;
     struct vector_sum total = {out, ica_array_new(model->dim, sizeof *out), model->dim, 0};
     enum ica_status status = total.unit ? ICA_OK : ica_error_nomem(err, "a search");
     for (size_t i = 0; i < query->n_images && !status; i++) {
@@ -123,7 +130,7 @@ static enum ica_status find_nearest(struct ica_collections *collections, const c
                                     struct ica_collection_hits *hits, struct ica_error *err)
 {
     const struct ica_collections_config *config = ica_collections_config(collections);
-    const struct ica_model *model = &config->engine->embedder->model;
+    const struct ica_model *model = &embedder_of(collections, query)->model;
     struct ica_vector_store *vectors = config->store->vectors;
     float *wanted = ica_array_new(model->dim, sizeof *wanted);
     hits->items = ica_array_new(query->limit + 1, sizeof *hits->items);
@@ -132,7 +139,7 @@ static enum ica_status find_nearest(struct ica_collections *collections, const c
         return ica_error_nomem(err, "a search");
     }
     enum ica_status status = query->vector ? normalise_query_vector(model->dim, query, wanted, err)
-                                           : add_images(config, id, query, wanted, err);
+                                           : add_images(config, id, model, query, wanted, err);
     if (!status) {
         const struct ica_vector_query nearest = {.vector = wanted,
                                                  .limit = query->limit + 1,
@@ -190,7 +197,7 @@ static size_t promote(const struct ica_collection_source *source,
     return status == ICA_EBUSY ? results->n_pending : status ? 0 : n_waiting;
 }
 
-/* The filters and unknown words move out of `results`. */
+/* The filters and texts move out of `results`. */
 static enum ica_status convert_hits(const struct ica_collection_source *source,
                                     struct ica_text_results *results,
                                     struct ica_collection_hits *hits, struct ica_error *err)
@@ -205,8 +212,11 @@ static enum ica_status convert_hits(const struct ica_collection_source *source,
         .unknown_words = results->query.unknown_words,
         .n_unknown_words = results->query.n_unknown_words,
         .n_pending = promote(source, results),
+        .refiner = results->query.refiner ? &results->query.refiner->model : NULL,
+        .english = results->query.english,
     };
     results->filters = (struct ica_search_filters){0};
+    results->query.english = NULL;
     results->query.unknown_words = NULL;
     results->query.n_unknown_words = 0;
     if (!hits->items || !hits->matches || !hits->lines) {
@@ -366,12 +376,14 @@ enum ica_status ica_collection_search(struct ica_collections *collections, const
                                       struct ica_collection_hits *hits, struct ica_error *err)
 {
     struct ica_engine engine = *ica_collections_config(collections)->engine;
+    engine.embedder = embedder_of(collections, query);
     struct ica_collection_source source = {.collections = collections,
                                            .id = id,
                                            .engine = &engine,
                                            .monitor = patience ? patience->monitor : NULL,
                                            .ignores_people = query->ignores_people,
                                            .ignores_hidden = query->ignores_hidden,
+                                           .ignores_additions = query->ignores_additions,
                                            .refines = patience != NULL};
     struct ica_number_list among = {0};
     const struct ica_image_query visible = {.filter.is_visible = true};
@@ -392,6 +404,7 @@ enum ica_status ica_collection_search(struct ica_collections *collections, const
         status = is_by_image ? find_nearest(collections, id, query, &among, hits, err)
                              : search_text(&source, &engine, query, hits, err);
     }
+    hits->model = &engine.embedder->model;
     ica_collection_source_close(&source);
     free(among.items);
     return status;

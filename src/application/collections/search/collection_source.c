@@ -299,9 +299,11 @@ enum ica_status ica_collection_source_open(struct ica_collection_source *self,
                                             .admitted = admitted,
                                             .scan = scan,
                                             .embedding = embedding,
-                                            .refine = self->refines ? refine : NULL,
-                                            .match_groups = match_groups,
-                                            .match_text = text ? match_phrases : NULL};
+                                            .refine = self->refines ? refine : NULL};
+    if (!self->ignores_additions) {
+        self->base.match_groups = match_groups;
+        self->base.match_text = text ? match_phrases : NULL;
+    }
     return admitted ? ICA_OK : ica_error_nomem(err, "a search");
 }
 

@@ -18,6 +18,7 @@ struct ica_collection_source {
     const struct ica_monitor *monitor;
     bool ignores_people;
     bool ignores_hidden;
+    bool ignores_additions;
     struct ica_people people; /* loaded on opening */
     bool *admitted;           /* owned; `base.admitted`, which a search may narrow */
     bool refines;             /* the caller waits while the best candidates are embedded */
