@@ -36,17 +36,32 @@ static size_t convert(const struct encoding *encoding, const char *bytes, size_t
     return (size_t)(to - out);
 }
 
+/* Copy what is UTF-8, and convert from the first byte that is not. Returns the bytes written. */
+static size_t copy_or_convert(const struct encoding *encoding, const char *bytes, size_t size,
+                              char *out, size_t room)
+{
+    size_t valid = ica_text_utf8_prefix(bytes, size);
+    size_t length = valid <= room ? valid : ica_text_utf8_prefix(bytes, room);
+    memcpy(out, bytes, length);
+    if (length == valid && valid < size) {
+        length += convert(encoding, bytes + valid, size - valid, out + length, room - length);
+    }
+    return length;
+}
+
 size_t ica_text_from_bytes(const char *bytes, size_t size, enum ica_bytes_source source, char *out,
                            size_t room)
 {
     bool is_utf16 = source == ICA_FROM_FILE && size >= 2 &&
                     (memcmp(bytes, "\xFF\xFE", 2) == 0 || memcmp(bytes, "\xFE\xFF", 2) == 0);
-    size_t valid = ica_text_utf8_prefix(bytes, size);
-    size_t length = valid < room ? valid : ica_text_utf8_prefix(bytes, room - 1);
-    memcpy(out, bytes, length);
-    if (length == valid && valid < size) {
-        length += convert(is_utf16 ? &utf16 : &windows, bytes + valid, size - valid, out + length,
-                          room - 1 - length);
+    /* Tables are pasted together from files of several programs. */
+    bool is_by_line = source == ICA_FROM_FILE && !is_utf16;
+    size_t length = 0;
+    for (size_t at = 0, n; at < size; at += n) {
+        const char *line_end = is_by_line ? memchr(bytes + at, '\n', size - at) : NULL;
+        n = line_end ? (size_t)(line_end + 1 - bytes) - at : size - at;
+        length += copy_or_convert(is_utf16 ? &utf16 : &windows, bytes + at, n, out + length,
+                                  room - 1 - length);
     }
     out[length] = 0;
     return length;

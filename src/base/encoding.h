@@ -14,8 +14,8 @@ enum ica_bytes_source { ICA_FROM_NAME, ICA_FROM_FILE };
  * not fit in `room`, which is not 0, are left out. Thread-safe.
  *
  * A file that begins with the byte order mark of UTF-16 is that; where it is damaged, the text gets
- * a 0. Anything else is UTF-8 as far as that is valid, and Windows-1252 from there on, which
- * includes the letters of Latin-1. Its five unassigned bytes become U+FFFD. */
+ * a 0. A name, and each line of another file, is UTF-8 as far as that is valid, and Windows-1252
+ * from there on, which includes the letters of Latin-1. Its five unassigned bytes become U+FFFD. */
 size_t ica_text_from_bytes(const char *bytes, size_t size, enum ica_bytes_source source, char *out,
                            size_t room);
 

@@ -121,7 +121,8 @@ static void test_odd_files(void **state)
     ASSERT_TEXT("\r\r\n\n", "\n\n\n");
     ASSERT_TEXT("caf\xE9\r\x80 \x84Gru\xDF\x93 \x81", "café\n€ „Gruß“ \uFFFD"); /* Windows-1252 */
     ASSERT_TEXT("\uFEFFchá\ncaf\xE9", "chá\ncafé"); /* added to a file in UTF-8 */
-    ASSERT_NONE("a\0b\0", "Line 1 ");               /* UTF-16 without its mark */
+    ASSERT_TEXT("caf\xE9\nchá", "café\nchá");
+    ASSERT_NONE("a\0b\0", "Line 1 "); /* UTF-16 without its mark */
     ASSERT_NONE("a\nb\0c", "Line 2 ");
     ASSERT_NONE("\xFF\xFE\0\0a\0\0\0", "Line 1 "); /* UTF-32 */
     ASSERT_NONE("\xFF\xFE"
