@@ -63,4 +63,10 @@ static inline bool ica_engine_reads_videos(const struct ica_engine *engine)
     return engine->videos && engine->videos->is_installed();
 }
 
+/* The engine's analyser of that name, whether or not its models are installed; else NULL. */
+struct ica_analyser *ica_engine_analyser(const struct ica_engine *engine, const char *name);
+
+/* Whether SigLIP is installed, with the weights that the vocabulary was made for. */
+bool ica_engine_has_siglip(const struct ica_engine *engine);
+
 #endif

@@ -264,6 +264,16 @@ static void test_ids_of_32_bits(void **state)
     tear_down(&f);
 }
 
+static void test_a_missing_text_encoder_is_told_of(void **state)
+{
+    (void)state;
+    struct fixture f;
+    set_up(&f, NULL, false);
+    (void)snprintf(f.embedder.model.name, sizeof f.embedder.model.name, "mute");
+    assert_int_equal(describe(&f, NULL), ICA_EUNAVAILABLE);
+    tear_down(&f);
+}
+
 /* What was begun is forgotten, and the next call begins anew. */
 static void test_reading_can_be_cancelled(void **state)
 {
@@ -332,6 +342,7 @@ int main(void)
         cmocka_unit_test(test_phrases_of_the_user_are_said_as_they_are),
         cmocka_unit_test(test_ids_of_32_bits),
         cmocka_unit_test(test_the_best_phrase_is_said_however_weak_it_is),
+        cmocka_unit_test(test_a_missing_text_encoder_is_told_of),
         cmocka_unit_test(test_reading_can_be_cancelled),
         cmocka_unit_test(test_members_take_the_classes_of_the_nearest_representative),
     };

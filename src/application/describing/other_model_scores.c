@@ -102,6 +102,10 @@ enum ica_status ica_score_by_text_encoder(const struct ica_engine *engine,
         engine->name_cache,
         {parallel, monitor},
         ICA_STAGE_DESCRIBING};
+    if (!encoder.text) {
+        return ica_error_set(err, ICA_EUNAVAILABLE, "Model %s has no text encoder.",
+                             engine->embedder->model.name);
+    }
     struct comparison comparison = {
         .input = input,
         .texts = ica_scratch_array(scratch, phrases->n, sizeof *comparison.texts),

@@ -8,9 +8,9 @@
 #include "application/engine.h"
 #include "domain/description/describe_groups.h"
 
-/* By the text encoder of the engine's model, which must have one. With `engine->phrases`, these
- * become the user's names, and the vocabulary proposes nothing. Fails like
- * ica_phrase_vectors_get(), and then changes nothing. */
+/* By the text encoder of the engine's model. With `engine->phrases`, these become the user's names,
+ * and the vocabulary proposes nothing. Fails with ICA_EUNAVAILABLE if the encoder is not installed,
+ * or like ica_phrase_vectors_get(), and then changes nothing. */
 enum ica_status ica_score_by_text_encoder(const struct ica_engine *engine,
                                           const struct ica_monitor *monitor,
                                           struct ica_naming_input *input,

@@ -1,28 +1,10 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Maps the option `describer` onto what proposes names. */
-#include <string.h>
+#include "application/runs/describer_choice.h"
 
-#include "application/runs/run.h"
+#include <string.h>
 
 const struct ica_describer_choice ica_concepts_choice = {ICA_DESCRIBER_CONCEPTS,
                                                          .name = ICA_CONCEPTS_DESCRIBER};
-
-struct ica_analyser *ica_engine_analyser(const struct ica_engine *engine, const char *name)
-{
-    for (size_t i = 0; engine->analysers && engine->analysers[i]; i++) {
-        if (strcmp(engine->analysers[i]->name, name) == 0) {
-            return engine->analysers[i];
-        }
-    }
-    return NULL;
-}
-
-bool ica_engine_has_siglip(const struct ica_engine *engine)
-{
-    const struct ica_vocabulary *vocabulary = NULL;
-    return engine->siglip && !ica_vocabulary_get(engine->vocabulary, &vocabulary, NULL) &&
-           ica_vocabulary_fits(vocabulary, ica_second_embedder_model(engine->siglip));
-}
 
 size_t ica_engine_list_describers(const struct ica_engine *engine,
                                   struct ica_describer_choice out[ICA_MAX_DESCRIBER_CHOICES])
