@@ -4,6 +4,7 @@ import datetime
 import json
 import pathlib
 import socket
+import shutil
 import subprocess
 import sys
 import tempfile
@@ -37,7 +38,8 @@ class Served(unittest.TestCase):
         cls.addClassCleanup(folder.cleanup)
         keys = f"--keys={folder.name}/keys.json"
         key = subprocess.check_output([support.PROGRAM, "keys", "create", "Anna", "--rights=admin", keys], text=True).strip()
-        server = support.Server(*support.SMALL_MODEL, "--library", support.SAMPLES, "--require-key", keys)
+        library = shutil.copytree(support.SAMPLES, f"{folder.name}/library")
+        server = support.Server(*support.SMALL_MODEL, "--library", library, "--require-key", keys)
         cls.addClassCleanup(server.__exit__)
         cls.url = f"http://127.0.0.1:{server.port}/"
         cls.ica = client.Client(cls.url, key=key)
