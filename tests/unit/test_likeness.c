@@ -77,9 +77,29 @@ static void test_a_pair_must_be_more_alike_among_many(void **state)
     assert_int_equal(count_kept(2, 300), 0);
 }
 
+static void test_the_scale_of_an_unknown_model_follows_its_numbers_gradually(void **state)
+{
+    (void)state;
+    for (size_t i = 0; i < N_IMAGES; i++) { /* each has 3 of its 13 numbers, as after a ReLU */
+        for (size_t k = 0; k < DIM; k++) {
+            images[i][k] = (i + k) % DIM < 3;
+        }
+    }
+    assert_float_equal(ica_cosine_scale_of(&features).unrelated, 3.0 / DIM, 0.001);
+    images[0][DIM - 1] = -0.001F;
+    assert_float_equal(ica_cosine_scale_of(&features).unrelated, 3.0 / DIM, 0.001);
+    for (size_t i = 0; i < N_IMAGES; i++) {
+        for (size_t k = 0; k < DIM; k++) {
+            images[i][k] -= 3.0F / DIM;
+        }
+    }
+    assert_float_equal(ica_cosine_scale_of(&features).related, scale.related, 0.001);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
+        cmocka_unit_test(test_the_scale_of_an_unknown_model_follows_its_numbers_gradually),
         cmocka_unit_test(test_only_examples_that_prove_a_broad_class_take_loosely_related_images),
         cmocka_unit_test(test_a_kind_is_kept_without_the_strangers_in_its_group),
         cmocka_unit_test(test_a_pair_must_be_more_alike_among_many),

@@ -6,6 +6,7 @@
 #include "domain/clustering/likeness.h"
 
 #include <math.h>
+#include <stdint.h>
 #include <string.h>
 
 #include "domain/vectors/dot.h"
@@ -15,26 +16,45 @@
 #define LEAST_SQUARE 0.01 /* the mean of many unrelated images has no direction of its own */
 #define CHANCE       0.05 /* the likeness that a pair gains as its candidates grow e-fold */
 
-static bool has_negative_values(const struct ica_features *features)
+/* The expected cosine of two vectors whose numbers are unrelated. It is 0 if those scatter around
+ * 0, as DINOv2's do, and about a quarter after a ReLU. The sum is of integers, so that the order of
+ * the rows does not matter. */
+static double chance_cosine(const struct ica_features *features)
 {
-    for (size_t i = 0; i < features->n * features->dim; i++) {
-        if (features->embeddings[i] < 0) {
-            return true;
+    uint64_t total = 0;
+    for (size_t row = 0; row < features->n; row++) {
+        const float *image = features->embeddings + row * features->dim;
+        double square = ica_dot(image, image, features->dim);
+        double sum = 0;
+        for (size_t k = 0; k < features->dim; k++) {
+            sum += (double)image[k];
         }
+        double share = square > 0 ? sum * sum / (square * (double)features->dim) : 0;
+        total += (uint64_t)(UINT16_MAX * share);
     }
-    return false;
+    return total > 0 ? (double)total / UINT16_MAX / (double)features->n : 0;
 }
 
 struct ica_cosine_scale ica_cosine_scale_of(const struct ica_features *features)
 {
     static const struct ica_cosine_scale mapped = {0.07, 0.3, 0.45};
     static const struct ica_cosine_scale image_text = {0.5, 0.6, 0.72}; /* CLIP and SigLIP */
-    static const struct ica_cosine_scale centred = {0, 0.15, 0.35};     /* DINOv2 */
-    static const struct ica_cosine_scale after_relu = {0.26, 0.38, 0.52};
-    return features->is_mapped             ? mapped
-           : features->is_image_text       ? image_text
-           : has_negative_values(features) ? centred
-                                           : after_relu;
+    static const struct ica_cosine_scale default_model = {0.26, 0.38, 0.52};
+    static const struct ica_cosine_scale centred = {0, 0.15, 0.35};
+    if (features->is_mapped) {
+        return mapped;
+    }
+    if (features->is_image_text) {
+        return image_text;
+    }
+    if (features->n_everyday > 0) {
+        return default_model;
+    }
+    /* Vectors in a narrow cone may have kinds that differ very little, so no model is held to more
+     * than the default one. */
+    double chance = fmin(chance_cosine(features), default_model.unrelated);
+    return (struct ica_cosine_scale){chance, chance + (1 - chance) * centred.related,
+                                     chance + (1 - chance) * centred.same_kind};
 }
 
 /* A product of unit vectors or their means, on a scale where unrelated images have 0. */
