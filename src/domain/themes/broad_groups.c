@@ -65,6 +65,7 @@ struct sorter {
     struct ica_theme_label *labels;
     struct ica_rows originals; /* copies are no company, so only these rows are sorted */
     struct ica_subjects subjects;
+    int32_t *subject_groups; /* per subject: the group of its images, or ICA_NOISE */
     struct demands demands;
     double variety; /* from 0, if every image has a close group, to 1 or more for mixed photos */
     /* These last for one step: */
@@ -159,12 +160,20 @@ static void list_groups(struct sorter *self)
     self->n_groups = self->scratch.failed ? 0 : parts.n;
 }
 
-/* Images with one label are one group, which has the number of their subject. */
+static int32_t new_group(const struct sorter *self)
+{
+    return (int32_t)self->visual->n_groups++;
+}
+
+/* Images with one subject are one group. */
 static void give_subject(const struct sorter *self, struct ica_rows rows, uint16_t subject)
 {
+    if (self->subject_groups[subject] == ICA_NOISE) {
+        self->subject_groups[subject] = new_group(self);
+    }
     for (size_t i = 0; i < rows.n; i++) {
         self->labels[rows.items[i]] = ica_subject_label(self->subjects.tree, subject);
-        self->visual->groups[rows.items[i]] = subject;
+        self->visual->groups[rows.items[i]] = self->subject_groups[subject];
     }
 }
 
@@ -243,7 +252,7 @@ static void dissolve(const struct sorter *self, struct ica_rows rows, const int3
         if (names[row] != ICA_NOISE) {
             give_subject(self, (struct ica_rows){&row, 1}, (uint16_t)names[row]);
         } else {
-            self->visual->groups[row] = (int32_t)self->visual->n_groups++;
+            self->visual->groups[row] = new_group(self);
         }
     }
 }
@@ -324,7 +333,8 @@ static void join(struct sorter *self)
         size_t first = group->rows.items[0];
         (void)ica_subjects_weigh(&self->subjects, group->rows);
         if (group->has_label) {
-            group->subject = (uint16_t)self->visual->groups[first];
+            group->subject =
+                (uint16_t)ica_theme_label_number(self->subjects.tree, self->labels[first]);
         } else if (!group->is_stray && !self->visual->is_taught[first]) {
             group->subject = ica_subjects_best(&self->subjects);
         }
@@ -484,6 +494,8 @@ enum ica_status ica_broad_groups_find(struct ica_visual_groups *visual,
     struct sorter self = {
         visual, labels, .subjects = ica_subjects_new(tree, scores, visual->all.n, &visual->memory)};
     self.originals.items = ica_scratch_array(&visual->memory, visual->all.n, sizeof(size_t));
+    size_t n_subjects = ica_theme_label_count(tree);
+    self.subject_groups = ica_scratch_array(&visual->memory, n_subjects, sizeof(int32_t));
     if (visual->memory.failed) {
         return ica_error_nomem(err, "the groups");
     }
@@ -491,9 +503,10 @@ enum ica_status ica_broad_groups_find(struct ica_visual_groups *visual,
         size_t row = self.originals.items[self.originals.n] = visual->all.items[i];
         self.originals.n += visual->originals[row] == row;
         labels[row] = no_label;
-        visual->groups[row] += (int32_t)ica_theme_label_count(tree);
     }
-    visual->n_groups += ica_theme_label_count(tree);
+    for (size_t subject = 0; subject < n_subjects; subject++) {
+        self.subject_groups[subject] = ICA_NOISE;
+    }
     self.demands = demands_among(self.originals.n);
     elect(&self);
     join(&self);
