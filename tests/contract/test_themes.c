@@ -598,15 +598,6 @@ static void test_a_stored_text_with_two_meanings_is_read_in_its_theme(void **sta
     assert_int_equal(found.name, find("margarita", ""));
 }
 
-static void test_a_few_clear_photos_keep_their_name_in_a_small_theme(void **state)
-{
-    (void)state;
-    add(60, "dog", "in the snow");
-    add(3, "receipt", "");
-    sort();
-    expect_label(60, "Other photos", "receipts");
-}
-
 static void test_namesakes_take_the_words_that_their_members_share(void **state)
 {
     static char ids[][32] = {"flats/Oak Road/1.jpg", "flats/attic_07.jpg", "flats/3.jpg",
@@ -773,7 +764,6 @@ int main(void)
         TEST(test_no_scene_repeats_its_subject),
         TEST(test_every_label_is_found_by_its_key),
         TEST(test_a_stored_text_with_two_meanings_is_read_in_its_theme),
-        TEST(test_a_few_clear_photos_keep_their_name_in_a_small_theme),
         TEST(test_namesakes_take_the_words_that_their_members_share),
         TEST(test_distinct_kinds_are_not_merged_by_their_name),
         TEST(test_another_ranking_of_names_moves_no_image),

@@ -109,7 +109,7 @@ static void test_large_kinds_that_overlap_are_clear(void **state)
     assert_int_equal(ica_visual_groups_find(&features, ICA_WORK_ALONE, &visual, NULL), ICA_OK);
     size_t n_clear = 0;
     for (size_t row = 0; row < MAX_ROWS; row++) {
-        n_clear += visual.borders[row].is_clear;
+        n_clear += visual.is_clear[row];
     }
     ica_visual_groups_clear(&visual);
     assert_int_equal(n_clear, MAX_ROWS);

@@ -16,8 +16,8 @@ static void keep_own_concepts(struct ica_embedded_images *images, struct ica_vis
         size_t own = ica_own_concepts_match(&images->own_concepts, images->scores.features,
                                             &cluster, &share);
         for (size_t m = 0; m < cluster.n_members && own != ICA_NO_OWN_CONCEPT; m++) {
-            visual->borders[cluster.members[m]].is_clear = visual->is_taught[cluster.members[m]] =
-                true;
+            visual->is_clear[cluster.members[m]] = true;
+            visual->is_taught[cluster.members[m]] = true;
         }
     }
 }

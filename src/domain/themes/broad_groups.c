@@ -3,7 +3,6 @@
  *
  *   elect  Such loose groups dissolve, and their images elect names (election.h).
  *   join   A stray, which is a single image or a loose pair, joins a group whose subject it shows.
- *          So does a twin of that group, unless it is a kind of its own.
  *   rise   The other strays try ever broader subjects until they have company: dogs, pets, animals.
  *
  * Only the images' links and cosines decide what is loose, and never what they show. How loose is
@@ -23,30 +22,19 @@
 #define RELATED_COSINE 0.3  /* the tree joins nothing below it */
 #define LOOSE_COSINE   0.45 /* a small group below it has met by chance */
 #define TIGHT_COSINE   0.62 /* a small group above it is a kind */
-#define SHOT_COSINE    0.8  /* shots of one thing */
-#define HOST_RATIO     0.45 /* a stray's cosine with a group, relative to those within it */
 #define HEAP_RATIO     0.4  /* the cohesion of an elected group, relative to that of the tree's */
-/* The share of a group's links that lead to its twin, among clear kinds and among mixed photos: */
-#define TWIN_LINKS       0.2
-#define MIXED_TWIN_LINKS 0.1
-/* An image's support for a subject: */
-#define PAIR_SUPPORT   0.4
-#define LIKELY_SUPPORT 0.28
-/* Shares of the set: */
-#define MIXED_SHARE      0.08 /* this many single images give full variety */
-#define UNCLEAR_SHARE    0.6  /* so do this many images outside clear groups */
-#define BROADENING_SHARE 0.01 /* fewer strays are not worth making a group's name vaguer */
 
-#define MIXED_VARIETY 0.5 /* a more varied set gets coarser groups by subjects, not by looks */
-#define COSINE_WEIGHT 5   /* relative to support */
-#define COMPANY       3
-#define SMALL_GROUP   7
+#define UNCLEAR_SHARE  0.6  /* with this share of its images outside kinds, a set is fully varied */
+#define LIKELY_SUPPORT 0.28 /* what a group needs to claim a subject */
+#define MIXED_VARIETY  0.5  /* a more varied set gets coarser groups by subjects, not by looks */
+#define COSINE_WEIGHT  5    /* relative to support */
+#define COMPANY        3
+#define SMALL_GROUP    7
 
-/* What a stray needs to be with others. It needs more among many images, where some match by
- * chance. */
-static const struct demands {
-    double n_images, cosine, fit, support;
-} among_few = {50, 0.03, 0.5, 0.08}, among_many = {200, 0.08, 0.9, 0.15};
+/* What a stray needs to be with others. */
+static const struct {
+    double cosine, fit, support;
+} demands = {0.03, 0.5, 0.08};
 
 struct group {
     struct ica_rows rows;
@@ -66,8 +54,7 @@ struct sorter {
     struct ica_rows originals; /* copies are no company, so only these rows are sorted */
     struct ica_subjects subjects;
     int32_t *subject_groups; /* per subject: the group of its images, or ICA_NOISE */
-    struct demands demands;
-    double variety; /* from 0, if every image has a close group, to 1 or more for mixed photos */
+    double variety;          /* from 0, if every image has a close group, to 1 for mixed photos */
     /* These last for one step: */
     struct ica_scratch scratch;
     struct group *groups; /* the largest first */
@@ -87,30 +74,17 @@ static double cosine_of(const struct sorter *self, const struct group *a, const 
     return rescale(self, ica_dot(a->mean, b->mean, self->visual->features->dim));
 }
 
-static double blend(double from, double to, double share)
-{
-    return from + fmax(0, fmin(1, share)) * (to - from);
-}
-
-static struct demands demands_among(size_t n_images)
-{
-    double share =
-        log((double)n_images / among_few.n_images) / log(among_many.n_images / among_few.n_images);
-    return (struct demands){(double)n_images, blend(among_few.cosine, among_many.cosine, share),
-                            blend(among_few.fit, among_many.fit, share),
-                            blend(among_few.support, among_many.support, share)};
-}
-
 /* A tight group is a kind, even if it is too small to be clear. */
 static bool is_kind(const struct group *group)
 {
     return group->is_clear || (group->rows.n <= SMALL_GROUP && group->cohesion >= TIGHT_COSINE);
 }
 
-/* The more varied the set, the more cohesion a small group needs to be left alone. */
-static bool is_weak(const struct sorter *self, const struct group *group)
+/* The more varied the set, the more cohesion a group needs to be left alone. */
+static bool is_loose(const struct sorter *self, const struct group *group)
 {
-    return !group->is_clear && group->cohesion < blend(RELATED_COSINE, TIGHT_COSINE, self->variety);
+    double needed = RELATED_COSINE + self->variety * (TIGHT_COSINE - RELATED_COSINE);
+    return !group->is_clear && group->cohesion < needed;
 }
 
 static struct group measure(struct sorter *self, struct ica_rows rows)
@@ -127,10 +101,10 @@ static struct group measure(struct sorter *self, struct ica_rows rows)
         for (size_t k = 0; k < features->dim; k++) {
             group.mean[k] += weight * embedding[k];
         }
-        group.is_clear |= self->visual->borders[rows.items[i]].is_clear;
+        group.is_clear |= self->visual->is_clear[rows.items[i]];
     }
     group.cohesion = n > 1 && group.mean ? (n * cosine_of(self, &group, &group) - 1) / (n - 1) : 0;
-    group.is_stray = n < COMPANY && is_weak(self, &group);
+    group.is_stray = n < COMPANY && is_loose(self, &group);
     return group;
 }
 
@@ -187,19 +161,13 @@ static void put_with(const struct sorter *self, struct ica_rows rows, size_t oth
 
 /* Strong evidence for a subject makes up for a weak resemblance, and the other way round. Returns 0
  * if the two together are too weak. */
-static double fit_of(const struct sorter *self, double support, double cosine)
+static double fit_of(double support, double cosine)
 {
     double fit = support + COSINE_WEIGHT * cosine;
-    return cosine >= self->demands.cosine && fit >= self->demands.fit ? fit : 0;
+    return cosine >= demands.cosine && fit >= demands.fit ? fit : 0;
 }
 
 /* ---- Elect ---- */
-
-/* `unclear` is 1 or more if most of the set is outside such kinds. */
-static bool is_loose(const struct group *group, double unclear)
-{
-    return !is_kind(group) && group->cohesion < blend(RELATED_COSINE, SHOT_COSINE, unclear);
-}
 
 /* What the election would make of the images. */
 struct outcome {
@@ -259,20 +227,16 @@ static void dissolve(const struct sorter *self, struct ica_rows rows, const int3
 
 static void elect(struct sorter *self)
 {
-    double alone = 0;
     double outside = 0;
     list_groups(self);
     for (const struct group *group = self->groups; group < self->groups + self->n_groups; group++) {
-        double share = (double)group->rows.n / (double)self->originals.n;
-        alone += group->rows.n == 1 ? share : 0;
-        outside += is_kind(group) ? 0 : share;
+        outside += is_kind(group) ? 0 : (double)group->rows.n / (double)self->originals.n;
     }
-    double unclear = pow(outside / UNCLEAR_SHARE, 2);
-    self->variety = alone / MIXED_SHARE + unclear;
+    self->variety = fmin(1, pow(outside / UNCLEAR_SHARE, 2));
     bool *votes = ica_scratch_array(&self->scratch, self->visual->all.n, sizeof *votes);
     for (size_t g = 0; g < self->n_groups && votes; g++) {
         for (size_t i = 0; i < self->groups[g].rows.n; i++) {
-            votes[self->groups[g].rows.items[i]] = is_loose(&self->groups[g], unclear);
+            votes[self->groups[g].rows.items[i]] = is_loose(self, &self->groups[g]);
         }
     }
     const struct outcome outcome = hold_election(self, votes);
@@ -286,38 +250,18 @@ static void elect(struct sorter *self)
 
 /* ---- Join ---- */
 
-static bool is_broad(const struct sorter *self, uint16_t subject)
-{
-    const struct ica_name_tree *tree = self->subjects.tree;
-    return subject >= tree->n_names || tree->names[subject].level > ICA_CONCEPT_BASIC;
-}
-
-/* Twins have one subject, and the tree cut through many links between them. Poses or species that
- * merely share a name have few. */
-static bool are_twins(const struct sorter *self, const struct group *group,
-                      const struct group *host)
-{
-    const struct ica_visual_groups *visual = self->visual;
-    const struct ica_group_border *border = &visual->borders[group->rows.items[0]];
-    return !is_kind(group) && group->subject == host->subject && !is_broad(self, group->subject) &&
-           visual->groups[border->neighbour] == visual->groups[host->rows.items[0]] &&
-           border->share >= blend(TWIN_LINKS, MIXED_TWIN_LINKS, self->variety);
-}
-
-/* The best of the larger groups that would take this one, which was weighed last; or NULL. */
+/* The best of the larger groups that would take this stray, which was weighed last; or NULL. */
 static const struct group *find_host(const struct sorter *self, const struct group *group)
 {
     const struct group *best = NULL;
     double highest = 0;
     for (const struct group *host = self->groups; host < group && host->rows.n > 1; host++) {
         double support = host->is_host ? (double)self->subjects.support.of[host->subject] : 0;
-        if (support < self->demands.support) {
+        if (support < demands.support) {
             continue;
         }
-        double cosine = cosine_of(self, group, host);
-        double fit = fit_of(self, support, cosine);
-        if (fit > highest && (group->is_stray ? cosine >= HOST_RATIO * host->cohesion
-                                              : are_twins(self, group, host))) {
+        double fit = fit_of(support, cosine_of(self, group, host));
+        if (fit > highest) {
             best = host;
             highest = fit;
         }
@@ -338,7 +282,7 @@ static void join(struct sorter *self)
         } else if (!group->is_stray && !self->visual->is_taught[first]) {
             group->subject = ica_subjects_best(&self->subjects);
         }
-        const struct group *host = find_host(self, group);
+        const struct group *host = group->is_stray ? find_host(self, group) : NULL;
         if (host) {
             put_with(self, group->rows, host->rows.items[0]);
         }
@@ -349,9 +293,8 @@ static void join(struct sorter *self)
 /* ---- Rise ---- */
 
 struct pass {
-    double support; /* what a group needs to claim a subject */
-    size_t quorum;  /* the fewest images that make a group */
-    bool broadens;  /* a small group may take the strays in, under their broader subject */
+    size_t quorum; /* the fewest images that make a group */
+    bool broadens; /* a small group may take the strays in, under their broader subject */
 };
 
 /* A subject that is true of a group. */
@@ -378,7 +321,7 @@ static size_t list_claims(struct sorter *self, struct pass pass, struct claim ou
     size_t n = 0;
     for (size_t g = 0; g < self->n_groups; g++) {
         struct group *group = &self->groups[g];
-        bool is_small = group->rows.n <= SMALL_GROUP && is_weak(self, group);
+        bool is_small = group->rows.n <= SMALL_GROUP && is_loose(self, group);
         if (!group->is_stray && !(pass.broadens && is_small)) {
             continue;
         }
@@ -387,7 +330,7 @@ static size_t list_claims(struct sorter *self, struct pass pass, struct claim ou
             uint16_t subject = subjects->support.names[i];
             const struct claim claim = {subjects->breadths[subject], subject,
                                         (double)support[subject], group};
-            bool is_true = claim.breadth > 0 && claim.support >= pass.support;
+            bool is_true = claim.breadth > 0 && claim.support >= LIKELY_SUPPORT;
             if (is_true && out) {
                 out[n] = claim;
             }
@@ -446,8 +389,7 @@ static void gather(const struct sorter *self, struct claim claims[], size_t n, s
             pool_add(&pool, claims[i].group);
         }
     }
-    bool are_enough = (double)pool.n_images >= BROADENING_SHARE * (double)self->originals.n;
-    const struct group *partner = are_enough ? find_partner(&pool, claims, n) : NULL;
+    const struct group *partner = find_partner(&pool, claims, n);
     if (partner) {
         pool_add(&pool, partner);
     }
@@ -457,7 +399,7 @@ static void gather(const struct sorter *self, struct claim claims[], size_t n, s
         const struct group *group = claims[i].group;
         if ((group->is_stray || group == partner) && !group->has_moved &&
             pool.n_images > group->rows.n &&
-            fit_of(self, claims[i].support, rescale(self, pool_cosine(&pool, group))) > 0) {
+            fit_of(claims[i].support, rescale(self, pool_cosine(&pool, group))) > 0) {
             claims[n_kept++] = claims[i];
             n_images += group->rows.n;
         }
@@ -507,12 +449,11 @@ enum ica_status ica_broad_groups_find(struct ica_visual_groups *visual,
     for (size_t subject = 0; subject < n_subjects; subject++) {
         self.subject_groups[subject] = ICA_NOISE;
     }
-    self.demands = demands_among(self.originals.n);
     elect(&self);
     join(&self);
-    rise(&self, (struct pass){LIKELY_SUPPORT, COMPANY, false});
-    rise(&self, (struct pass){PAIR_SUPPORT, 2, false});
-    rise(&self, (struct pass){LIKELY_SUPPORT, COMPANY, true});
+    rise(&self, (struct pass){.quorum = COMPANY});
+    rise(&self, (struct pass){.quorum = 2});
+    rise(&self, (struct pass){.quorum = COMPANY, .broadens = true});
     join(&self);
     for (size_t row = 0; row < visual->all.n; row++) {
         put_with(&self, (struct ica_rows){&row, 1}, visual->originals[row]);

@@ -16,16 +16,9 @@
 /* The support that a name needs; see min_support(). */
 #define MIN_SUPPORT          0.09
 #define MIN_ESTIMATE_SUPPORT 0.22
-#define MIN_THEME_SUPPORT    0.2
-/* A vote weighs as much as its support, so a few clear images make a group as well as many faint
- * ones. Weights are integers, so that their sums are the same in any order. */
-#define FULL_VOTE    1000
-#define TYPICAL_VOTE 250
-#define MAX_VOTE     450
 
 struct choice {
     uint16_t name;
-    uint16_t vote;
     float worth;
 };
 
@@ -66,18 +59,13 @@ static void fill_ballot(const struct election *self, size_t row, struct ica_supp
     const struct ica_name_scores *scores = &self->scores[row];
     struct ballot *ballot = &self->ballots[row];
     struct ica_top_k top = {ballot->choices, 0, MAX_CHOICES, sizeof(struct choice), best_first};
-    double themes[ICA_MAX_THEMES] = {0};
-    ica_theme_shares_add(self->tree, scores, themes);
     ica_support_of_image(support, self->tree, scores);
     for (size_t i = 0; i < support->n; i++) {
         uint16_t index = support->names[i];
         const struct ica_name *name = &self->tree->names[index];
-        bool is_true = (double)support->of[index] >= min_support(name, scores->is_estimate) &&
-                       themes[name->theme] >= MIN_THEME_SUPPORT;
+        bool is_true = (double)support->of[index] >= min_support(name, scores->is_estimate);
         if (is_true && ica_may_name_group(self->tree, index)) {
-            const struct choice choice = {index,
-                                          (uint16_t)fminf(FULL_VOTE * support->of[index], MAX_VOTE),
-                                          support->of[index] / sqrtf(name->size)};
+            const struct choice choice = {index, support->of[index] / sqrtf(name->size)};
             ica_top_k_offer(&top, &choice);
         }
     }
@@ -94,7 +82,7 @@ static void vote(const struct election *self, size_t row)
         struct candidate *candidate = &self->candidates[ballot->choices[k].name];
         if (!candidate->is_closed) {
             self->out[row] = ballot->choices[k].name;
-            candidate->votes += ballot->choices[k].vote;
+            candidate->votes++;
             return;
         }
     }
@@ -105,7 +93,7 @@ static void vote(const struct election *self, size_t row)
 static uint16_t find_loser(const struct election *self)
 {
     const struct ica_name_tree *tree = self->tree;
-    size_t least = TYPICAL_VOTE * ica_min_group_size(self->n);
+    size_t least = ica_min_group_size(self->n);
     uint16_t loser = ICA_NO_NAME;
     size_t lowest = SIZE_MAX;
     for (uint16_t i = 0; i < tree->n_everyday; i++) {

@@ -9,7 +9,6 @@
 #include "domain/clustering/partition.h"
 
 #define PEOPLE_SHARE  0.2 /* a group in which this share of the images show people is about them */
-#define DOUBT_POWER   0.1 /* an image that no name fits well still shows its broad kind */
 #define TRUE_SUPPORT  0.2
 #define BREADTH_POWER 0.4  /* how much a narrow subject is preferred */
 #define THEME_WEIGHT  5.0F /* a theme weighs as much as a name with 150 others below it */
@@ -87,7 +86,8 @@ static bool shows_people(const struct ica_subjects *self, struct ica_rows rows)
     return (double)n >= PEOPLE_SHARE * (double)rows.n;
 }
 
-/* People are never filed under animals, nor listed beside them. */
+/* All images count equally: one that no name fits well still shows its broad kind. People are never
+ * filed under animals, nor listed beside them. */
 static const float *weigh(struct ica_subjects *self, struct ica_rows rows, bool has_people)
 {
     const struct ica_name_tree *tree = self->tree;
@@ -98,7 +98,7 @@ static const float *weigh(struct ica_subjects *self, struct ica_rows rows, bool 
         for (size_t k = 0; k < image->n; k++) {
             total += (double)image->shares[k];
         }
-        double weight = total > 0 ? pow(total, DOUBT_POWER - 1) / (double)rows.n : 0;
+        double weight = total > 0 ? 1 / (total * (double)rows.n) : 0;
         for (size_t k = 0; k < image->n; k++) {
             const struct ica_name *name = &tree->names[image->names[k]];
             float share =

@@ -17,7 +17,6 @@
 #define MIN_LIMIT       8
 #define MAX_LIMIT       29  /* themes, not counting "Other photos" */
 #define LIMIT_SCALE     0.8 /* times the root of the library's size: 16 themes for 400 images */
-#define NARROW_BONUS    0.5 /* nats per image and level: a concrete heading says more */
 #define MIN_THEME_SHARE 0.4
 
 /* `theme` if it is listed, else its nearest broader theme that is, or ICA_NO_THEME. */
@@ -39,8 +38,9 @@ static int depth(const struct ica_name_tree *tree, size_t theme)
     return n;
 }
 
-void ica_theme_shares_add(const struct ica_name_tree *tree, const struct ica_name_scores *image,
-                          double shares[ICA_MAX_THEMES])
+/* Add to shares[t] the image's evidence for theme t and all themes below it. */
+static void add_theme_shares(const struct ica_name_tree *tree, const struct ica_name_scores *image,
+                             double shares[ICA_MAX_THEMES])
 {
     for (size_t k = 0; k < image->n; k++) {
         for (uint16_t theme = tree->names[image->names[k]].theme; theme != ICA_NO_THEME;
@@ -57,7 +57,7 @@ uint16_t ica_theme_of_images(const struct ica_name_tree *tree,
     double people = 0;
     for (size_t i = 0; i < n; i++) {
         const struct ica_name_scores *image = &scores[rows[i]];
-        ica_theme_shares_add(tree, image, shares);
+        add_theme_shares(tree, image, shares);
         for (size_t k = 0; k < image->n; k++) {
             people += tree->names[image->names[k]].is_person ? (double)image->shares[k] : 0;
         }
@@ -95,19 +95,19 @@ static double worth(const struct tally *tally, const struct ica_theme_choice *ch
     }
     for (size_t t = 0; t < tally->tree->n_themes; t++) {
         if (sizes[t] >= ica_min_group_size(tally->n_library)) {
-            sum += (double)sizes[t] * (1 + log((double)tally->n_library / (double)sizes[t]) +
-                                       NARROW_BONUS * depth(tally->tree, t));
+            sum += (double)sizes[t] * (1 + log((double)tally->n_library / (double)sizes[t]));
         }
     }
     return sum;
 }
 
+/* Narrow themes come after their broader ones, so going backwards lets them win a tie. */
 static uint16_t find_best(const struct tally *tally, struct ica_theme_choice *choice)
 {
     size_t sizes[ICA_MAX_THEMES];
     double most = worth(tally, choice, sizes);
     uint16_t best = ICA_NO_THEME;
-    for (uint16_t t = 0; t < tally->tree->n_themes; t++) {
+    for (uint16_t t = (uint16_t)tally->tree->n_themes; t-- > 0;) {
         if (!choice->is_listed[t]) {
             choice->is_listed[t] = true;
             double after = worth(tally, choice, sizes);
@@ -188,7 +188,7 @@ bool ica_theme_label_is_plausible(const struct ica_name_tree *tree,
         amount = (double)support->of[theme_label.name];
     } else if (theme_label.theme != ICA_NO_THEME) {
         double themes[ICA_MAX_THEMES] = {0};
-        ica_theme_shares_add(tree, scores, themes);
+        add_theme_shares(tree, scores, themes);
         amount = themes[theme_label.theme];
     }
     return amount >= PLAUSIBLE_FIT * (double)ica_best_share(scores);

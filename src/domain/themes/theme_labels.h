@@ -15,10 +15,6 @@ struct ica_theme_choice {
     bool is_listed[ICA_MAX_THEMES];
 };
 
-/* Add to shares[t] the image's evidence for theme t and all themes below it. */
-void ica_theme_shares_add(const struct ica_name_tree *tree, const struct ica_name_scores *image,
-                          double shares[ICA_MAX_THEMES]);
-
 /* The narrowest theme that is true of the `n` images scores[rows[i]] together, or ICA_NO_THEME. */
 uint16_t ica_theme_of_images(const struct ica_name_tree *tree,
                              const struct ica_name_scores scores[], const size_t rows[], size_t n);

@@ -95,13 +95,6 @@ static void choose_branches(struct cut *self)
     self->typical_size = exp(logarithms / (double)self->tree.n_leaves);
 }
 
-static void clear_sums(const struct cut *self, size_t leaf)
-{
-    for (size_t e = self->tree.starts[leaf]; e < self->tree.starts[leaf + 1]; e++) {
-        self->sums[self->groups[self->tree.links[e].to]] = 0;
-    }
-}
-
 /* A tree never takes back an early join, so each leaf may move to the group that most of its links
  * lead to. A large group attracts links by its size alone, so they count less. */
 static void vote(const struct cut *self, size_t leaf)
@@ -116,60 +109,16 @@ static void vote(const struct cut *self, size_t leaf)
             self->groups[leaf] = group;
         }
     }
-    clear_sums(self, leaf);
+    for (size_t e = tree->starts[leaf]; e < tree->starts[leaf + 1]; e++) {
+        self->sums[self->groups[tree->links[e].to]] = 0;
+    }
 }
-
-/* ---- Borders ---- */
 
 static bool is_clear(const struct ica_branch *group, size_t n_images)
 {
     return group->size >= (double)ica_min_group_size(n_images) &&
            (group->isolation >= CLEAR_ISOLATION ||
             (2 * group->isolation >= 1 && (1 - group->isolation) * group->size < LOST_IMAGES));
-}
-
-/* `self->heads` has a row of each group. */
-static struct ica_group_border find_border(const struct cut *self, struct ica_rows rows,
-                                           size_t n_images)
-{
-    const struct ica_kind_tree *tree = &self->tree;
-    size_t own = self->groups[tree->leaves[rows.items[0]]];
-    size_t nearest = own;
-    double most = 0;
-    double total = 0;
-    for (size_t i = 0; i < rows.n; i++) {
-        size_t leaf = tree->leaves[rows.items[i]];
-        for (size_t e = tree->starts[leaf]; e < tree->starts[leaf + 1]; e++) {
-            size_t other = self->groups[tree->links[e].to];
-            total += (double)tree->links[e].weight;
-            self->sums[other] += (double)tree->links[e].weight;
-            if (other != own && self->sums[other] > most) {
-                nearest = other;
-                most = self->sums[other];
-            }
-        }
-    }
-    for (size_t i = 0; i < rows.n; i++) {
-        clear_sums(self, tree->leaves[rows.items[i]]);
-    }
-    return (struct ica_group_border){is_clear(&tree->branches[own], n_images), self->heads[nearest],
-                                     most > 0 ? most / total : 0};
-}
-
-static void find_borders(const struct cut *self, struct ica_visual_groups *out,
-                         struct ica_scratch *scratch)
-{
-    const struct ica_row_groups groups =
-        ica_rows_divide(out->all, out->groups, out->n_groups, scratch);
-    for (size_t g = 0; g < groups.n; g++) {
-        self->heads[out->groups[groups.items[g].items[0]]] = groups.items[g].items[0];
-    }
-    for (size_t g = 0; g < groups.n; g++) {
-        const struct ica_group_border border = find_border(self, groups.items[g], out->all.n);
-        for (size_t i = 0; i < groups.items[g].n; i++) {
-            out->borders[groups.items[g].items[i]] = border;
-        }
-    }
 }
 
 /* ---- The tree below the cut ---- */
@@ -252,7 +201,9 @@ static void cut_tree(struct cut *self, struct ica_visual_groups *out)
         }
     }
     for (size_t row = 0; row < out->all.n; row++) {
-        out->groups[row] = (int32_t)self->groups[tree->leaves[row]];
+        size_t branch = self->groups[tree->leaves[row]];
+        out->groups[row] = (int32_t)branch;
+        out->is_clear[row] = is_clear(&tree->branches[branch], out->all.n);
     }
     out->n_groups = tree->n_branches;
 }
@@ -269,7 +220,7 @@ enum ica_status ica_visual_groups_find(const struct ica_features *features, stru
     out->features = features;
     out->all = (struct ica_rows){ica_scratch_array(&out->memory, n, sizeof(size_t)), n};
     out->groups = ica_scratch_array(&out->memory, n, sizeof *out->groups);
-    out->borders = ica_scratch_array(&out->memory, n, sizeof *out->borders);
+    out->is_clear = ica_scratch_array(&out->memory, n, sizeof *out->is_clear);
     out->is_taught = ica_scratch_array(&out->memory, n, sizeof *out->is_taught);
     out->originals = ica_scratch_array(&out->memory, n, sizeof *out->originals);
     out->min_cosine = cut.min_cosine;
@@ -281,9 +232,7 @@ enum ica_status ica_visual_groups_find(const struct ica_features *features, stru
         status ? status : ica_kind_tree_build(features, out->all, work, &scratch, &cut.tree, err);
     if (!status) {
         cut_tree(&cut, out);
-        find_borders(&cut, out, &scratch);
         list_joins(&cut, out);
-        status = scratch.failed ? ica_error_nomem(err, "the clustering") : ICA_OK;
     }
     ica_scratch_clear(&scratch);
     return status;

@@ -7,13 +7,6 @@
 #include "domain/clustering/auto/row_groups.h"
 #include "domain/clustering/partition.h"
 
-/* How a group stands in the graph of nearest neighbours. */
-struct ica_group_border {
-    bool is_clear;    /* few of its links lead out of it, so no name may split it */
-    size_t neighbour; /* a row of the group that most of those lead to */
-    double share;     /* the share of all its links that do; 0 if there is no such group */
-};
-
 /* Starts all zero. */
 struct ica_visual_groups {
     const struct ica_features *features; /* borrowed */
@@ -21,10 +14,10 @@ struct ica_visual_groups {
     struct ica_rows all; /* every row, sorted by content */
     int32_t *groups;     /* per row: below `n_groups` */
     size_t n_groups;
-    struct ica_group_border *borders; /* per row: that of the group in which it was found */
-    bool *is_taught;        /* per row: the caller marks groups that have a name of the user's */
-    size_t *originals;      /* per row: the row that it is a copy of, or else itself */
-    double min_cosine;      /* images that are less alike were never grouped */
+    bool *is_clear;    /* per row: few links lead out of its group, so no name may split that */
+    bool *is_taught;   /* per row: the caller marks groups that have a name of the user's */
+    size_t *originals; /* per row: the row that it is a copy of, or else itself */
+    double min_cosine; /* images that are less alike were never grouped */
     struct ica_edge *joins; /* the tree below the cut, as in struct ica_partition */
     const float *topics;    /* for the tree above the cut; may be NULL */
 };

@@ -25,7 +25,6 @@
 #define DEEP_PENALTY      7     /* a few images match one of so many names by chance */
 #define CONTEXT_WEIGHT    4     /* what a name gains if all other images have its theme */
 #define BACKGROUND_WEIGHT 0.4   /* how much of the set's mean is subtracted from a group's */
-#define MAX_PARENT_LAG    6     /* a parent fits if its logit is this close to the best one */
 #define MAX_LAG           4 /* a member agrees if a name's logit is this close to its best one */
 
 struct scorer {
@@ -223,10 +222,9 @@ static void score_mean(struct scorer *self, const struct group *group, const flo
     }
     ica_list_best_names(tree, self->logits, tree->n_shallow, 1, whole);
     ica_support_of_image(&self->support, tree, whole);
-    double least = self->logits[whole->names[0]] - MAX_PARENT_LAG;
     for (size_t i = tree->n_shallow; i < tree->n_names; i++) {
         const struct ica_name *name = &tree->names[i];
-        bool is_tried = self->support.of[name->field] > 0 || self->logits[name->field] >= least;
+        bool is_tried = self->support.of[name->field] > 0;
         self->logits[i] =
             is_tried ? logit_of(self, group, name,
                                 ica_dot(group->mean, name->embedding, tree->vocabulary->dim))
