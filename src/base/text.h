@@ -7,13 +7,32 @@
 #include <stddef.h>
 #include <stdint.h>
 
+#include "base/error.h"
+
 /* Owned copy of `text`; NULL when memory is short. */
 char *ica_text_copy(const char *text);
 
 /* Free the first `n` texts and their array, which may be NULL. */
 void ica_texts_free(char **texts, size_t n);
 
+/* Starts all zero. */
+struct ica_text_list {
+    char **items; /* owned */
+    size_t n;
+    size_t capacity;
+};
+
+/* Append a copy of `text`. Fails with ICA_ENOMEM. */
+enum ica_status ica_text_list_add(struct ica_text_list *list, const char *text,
+                                  struct ica_error *err) ICA_MUST_CHECK;
+
+/* Free everything and return to all zero. */
+void ica_text_list_clear(struct ica_text_list *list);
+
 bool ica_text_starts_with(const char *text, const char *start);
+
+/* In any ASCII case. */
+bool ica_text_ends_with(const char *text, const char *end);
 
 /* The ending of a regular noun after the count `n`. */
 static inline const char *ica_plural(size_t n)
@@ -35,6 +54,9 @@ size_t ica_text_utf8_length(const char *bytes, size_t size);
 /* Length of the longest start of `text` that has at most `max` bytes and ends with a whole UTF-8
  * character. */
 size_t ica_text_cut(const char *text, size_t max);
+
+/* Copy as many whole characters of `text` as fit into the `size` > 0 bytes of `out`. */
+void ica_text_store(char *out, size_t size, const char *text);
 
 /* How many of `size` bytes, from their start, are well-formed UTF-8. */
 size_t ica_text_utf8_prefix(const char *bytes, size_t size);

@@ -42,15 +42,15 @@ static enum ica_status read_file(struct ica_image_folder *self, const char *path
 /* A folder that cannot be listed has no files. False when out of memory. */
 static bool add_files(struct ica_folder_files *files, const char *folder)
 {
-    struct ica_folder_entries entries = {0};
+    struct ica_text_list entries = {0};
     size_t n = ica_folder_entries_read(&entries, folder, NULL, 0, NULL) ? 0 : entries.n;
     bool ok = n == 0 || ICA_RESERVE(files->items, files->capacity, files->n_items + n);
     for (size_t i = 0; i < n && ok; i++) {
-        char *path = ica_text_copy(entries.names[i]);
+        char *path = ica_text_copy(entries.items[i]);
         files->items[files->n_items++] = (struct ica_folder_file){.path = path};
         ok = path != NULL;
     }
-    ica_folder_entries_clear(&entries);
+    ica_text_list_clear(&entries);
     return ok;
 }
 

@@ -60,9 +60,7 @@ static struct ica_planned_folder folder_for(const struct entry *entry)
     ica_portable_text(split, entry->split, ica_name_length(entry->split, entry->length));
     (void)snprintf(path, sizeof path, "%s%s%s", split, *split && *folder.theme ? "/" : "",
                    folder.theme);
-    size_t length = ica_text_cut(path, sizeof folder.theme - 1);
-    memcpy(folder.theme, path, length);
-    folder.theme[length] = '\0';
+    ica_text_store(folder.theme, sizeof folder.theme, path);
     folder.n_files = 0;
     return folder;
 }

@@ -33,11 +33,6 @@
 
 /* ---- Applying decisions to names, previews and duplicates ------------------------------------ */
 
-static void copy_truncated(char *out, size_t size, const char *text)
-{
-    (void)snprintf(out, size, "%.*s", (int)ica_text_cut(text, size - 1), text);
-}
-
 static void set_themes(struct ica_result *result, const struct ica_decided_groups *groups,
                        const struct ica_shown_images *shown)
 {
@@ -47,7 +42,7 @@ static void set_themes(struct ica_result *result, const struct ica_decided_group
         const char *theme = !has_themes          ? ""
                             : label == ICA_NOISE ? ica_other_theme(result->language)
                                                  : groups->items[label].theme;
-        copy_truncated(result->descriptions[c].theme, ICA_MAX_THEME, theme);
+        ica_text_store(result->descriptions[c].theme, ICA_MAX_THEME, theme);
     }
 }
 
@@ -129,7 +124,7 @@ static enum ica_status place_singles(struct ica_collection_result *out,
         images + first, end - first, result->descriptions + first, err);
     for (size_t c = first; c < end; c++) {
         if (!*result->descriptions[c].theme) {
-            copy_truncated(result->descriptions[c].theme, ICA_MAX_THEME,
+            ica_text_store(result->descriptions[c].theme, ICA_MAX_THEME,
                            ica_other_theme(result->language));
         }
     }
@@ -406,7 +401,7 @@ static enum ica_status finish_groups(struct ica_result *result, struct ica_colle
                                        result, err);
     }
     if (!status && ica_describer_needs_files(describer)) {
-        copy_truncated(result->describer, sizeof result->describer, describer.name);
+        ica_text_store(result->describer, sizeof result->describer, describer.name);
     }
     return status;
 }
@@ -640,7 +635,7 @@ enum ica_status ica_collection_result_outline(struct ica_collection_result *out,
     enum ica_status status = ica_grouping_settings_read(
         settings, &ica_collections_config(collections)->grouping, &options, err);
     result->language = options.language;
-    copy_truncated(result->clustering.strategy, sizeof result->clustering.strategy,
+    ica_text_store(result->clustering.strategy, sizeof result->clustering.strategy,
                    ica_strategy_name(options.clustering.strategy));
     status =
         status ? status : ica_shown_images_find(&shown, collections, snapshot, result_options, err);

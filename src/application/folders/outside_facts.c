@@ -24,12 +24,6 @@
 
 /* ---- Finding the files ---- */
 
-static bool has_suffix(const char *path, const char *suffix)
-{
-    const char *dot = strrchr(path, '.');
-    return dot && strcasecmp(dot, suffix) == 0;
-}
-
 struct ica_fact_file {
     const struct ica_folder_file *file;
     char *path; /* absolute; owned */
@@ -103,7 +97,7 @@ static void judge_folders(const struct ica_fact_files *index, struct ica_image_f
         for (; end < index->n && compare_folders(&items[first], &items[end]) == 0; end++) {
             const char *path = items[end].path;
             struct ica_takeout_facts facts;
-            if (items[first].folder != SOME_PUBLIC && has_suffix(path, ".json") &&
+            if (items[first].folder != SOME_PUBLIC && ica_text_ends_with(path, ".json") &&
                 (ica_takeout_path_below(path) || ica_takeout_folder_sounds_private(path)) &&
                 read_json(takeout, folder, items[end].file, &facts)) {
                 items[first].folder = facts.traits & ICA_TRAIT_PRIVATE ? ALL_PRIVATE : SOME_PUBLIC;
@@ -118,9 +112,9 @@ static bool add_files(struct ica_fact_files *index, const char *root,
 {
     for (size_t i = 0; i < files->n_items; i++) {
         const char *name = files->items[i].path;
-        bool is_json = has_suffix(name, ".json");
-        if (is_json || has_suffix(name, ".xmp") || has_suffix(name, ".thm") ||
-            has_suffix(name, ".moi")) {
+        bool is_json = ica_text_ends_with(name, ".json");
+        if (is_json || ica_text_ends_with(name, ".xmp") || ica_text_ends_with(name, ".thm") ||
+            ica_text_ends_with(name, ".moi")) {
             char *path = NULL;
             if (asprintf(&path, "%s%s", root, name) < 0) {
                 return false;
@@ -180,7 +174,7 @@ static const void *find(const void *files, const char *path, size_t exact)
         if (strncmp(item->path, path, exact) == 0) {
             return item->file;
         }
-        if (part > 0 && has_suffix(path, ".json") &&
+        if (part > 0 && ica_text_ends_with(path, ".json") &&
             strncmp(item->key, wanted.key, exact - part) == 0 &&
             (!found || common_length(item->path, path) > common_length(found->path, path))) {
             found = item;

@@ -107,8 +107,7 @@ static void name_next_cluster(struct ica_result *result, const struct ica_person
     size_t c = result->clustering.n_clusters;
     char *text = result->descriptions[c].text;
     if (person->name) {
-        (void)snprintf(text, ICA_MAX_DESCRIPTION, "%.*s",
-                       (int)ica_text_cut(person->name, ICA_MAX_DESCRIPTION - 1), person->name);
+        ica_text_store(text, ICA_MAX_DESCRIPTION, person->name);
     } else {
         (void)snprintf(text, ICA_MAX_DESCRIPTION, "%s %zu", words[result->language].unnamed,
                        shows_id ? (size_t)person->id : c);

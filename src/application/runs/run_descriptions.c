@@ -76,9 +76,7 @@ static enum ica_status add_notes_and_covers(const struct ica_run_scores *scores,
 {
     for (size_t c = 0; scores->failure.status && c < result->clustering.n_clusters; c++) {
         char *note = result->descriptions[c].note;
-        (void)snprintf(note, ICA_MAX_NOTE, "%.*s",
-                       (int)ica_text_cut(scores->failure.text, ICA_MAX_NOTE - 1),
-                       scores->failure.text);
+        ica_text_store(note, ICA_MAX_NOTE, scores->failure.text);
     }
     return ica_run_choose_covers(&scores->rows, result, err);
 }

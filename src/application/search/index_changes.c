@@ -18,18 +18,6 @@ struct comparison {
     bool is_final; /* the index cannot be written: what an older reading gave has to do */
 };
 
-static enum ica_status note_gone(struct ica_index_changes *changes, const char *path,
-                                 struct ica_error *err)
-{
-    char *copy = ica_text_copy(path);
-    if (!copy || !ICA_RESERVE(changes->gone, changes->capacity, changes->n_gone + 1)) {
-        free(copy);
-        return ica_error_nomem(err, "the list of files");
-    }
-    changes->gone[changes->n_gone++] = copy;
-    return ICA_OK;
-}
-
 static struct ica_index_staleness find_staleness(const struct ica_index_changes *changes,
                                                  const struct ica_index_file *known)
 {
@@ -76,8 +64,9 @@ static enum ica_status compare(void *context, const struct ica_index_file *known
         compare_file(c, known, file);
         return ICA_OK;
     }
-    return ica_folder_diff_hides(&c->diff, known->path) ? ICA_OK
-                                                        : note_gone(c->changes, known->path, err);
+    return ica_folder_diff_hides(&c->diff, known->path)
+               ? ICA_OK
+               : ica_text_list_add(&c->changes->gone, known->path, err);
 }
 
 enum ica_status ica_index_changes_find(struct ica_index_changes *out,
@@ -139,7 +128,7 @@ enum ica_status ica_index_changes_verify(struct ica_index_changes *changes,
 
 void ica_index_changes_clear(struct ica_index_changes *changes)
 {
-    ica_texts_free(changes->gone, changes->n_gone);
+    ica_text_list_clear(&changes->gone);
     free(changes->is_kept);
     free(changes->stale);
     free(changes->expected);

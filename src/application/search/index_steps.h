@@ -10,6 +10,7 @@
 #include "application/folders/outside_facts.h"
 #include "application/ingest/batch_embedder.h"
 #include "application/search/index_update.h"
+#include "base/text.h"
 #include "ports/image_folder.h"
 #include "ports/image_index.h"
 
@@ -36,10 +37,8 @@ struct ica_index_changes {
     int64_t *expected; /* owned; per file: the content hash that it must have, if it was touched */
     struct ica_fact_files sidecars;
     size_t n_kept;
-    char **gone; /* indexed paths that the folder no longer has; all owned */
-    size_t n_gone;
-    size_t capacity;
-    size_t n_there; /* files of the index that the folder still has, changed ones too */
+    struct ica_text_list gone; /* indexed paths that the folder no longer has */
+    size_t n_there;            /* files of the index that the folder still has, changed ones too */
 };
 
 /* Fill the all-zero `out` for `files`, the listing of the update's folder. Files that are too deep,

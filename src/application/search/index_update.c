@@ -55,9 +55,9 @@ enum ica_status ica_index_tell_missing(const struct ica_index_summary *summary, 
 
 static void note_loss(struct work *work, const struct ica_index_changes *changes)
 {
-    size_t n_known = changes->n_gone + changes->n_there;
-    if (ica_disk_seems_unmounted(n_known, changes->n_gone, work->files.n_items)) {
-        work->summary->n_missing = changes->n_gone;
+    size_t n_known = changes->gone.n + changes->n_there;
+    if (ica_disk_seems_unmounted(n_known, changes->gone.n, work->files.n_items)) {
+        work->summary->n_missing = changes->gone.n;
         work->summary->n_known = n_known;
     }
 }
@@ -88,13 +88,13 @@ static enum ica_status forget_gone(struct work *work, struct ica_error *err)
     if (!status && summary->n_missing > 0 && summary->is_new) {
         return ica_index_tell_missing(summary, work->update->folder->path, err);
     }
-    if (status || summary->n_missing > 0 || work->changes.n_gone == 0) {
+    if (status || summary->n_missing > 0 || work->changes.gone.n == 0) {
         return status;
     }
-    summary->n_gone = work->changes.n_gone;
+    summary->n_gone = work->changes.gone.n;
     return ica_image_index_write(work->update->index, work->generation, 0, NULL,
-                                 work->changes.n_gone, (const char *const *)work->changes.gone,
-                                 err);
+                                 work->changes.gone.n,
+                                 (const char *const *)work->changes.gone.items, err);
 }
 
 /* Embed all that is not kept, one chunk after the other. */
@@ -165,7 +165,7 @@ static enum ica_status verify(const struct work *work, struct ica_error *err)
 /* Before anything is embedded in vain. */
 static enum ica_status check_writable(const struct work *work, struct ica_error *err)
 {
-    size_t n_changed = work->files.n_items - work->changes.n_kept + work->changes.n_gone;
+    size_t n_changed = work->files.n_items - work->changes.n_kept + work->changes.gone.n;
     return !work->update->index->is_read_only || n_changed == 0
                ? ICA_OK
                : ica_error_set(err, ICA_EDENIED,

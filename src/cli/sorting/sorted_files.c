@@ -110,7 +110,7 @@ enum ica_status ica_sorted_files_read(struct ica_sorted_files *self, const char 
         }
     }
     self->folder_of = ica_scratch_array(&self->memory, n, sizeof *self->folder_of);
-    const struct ica_folder_entries *empty = &self->found.empty_folders;
+    const struct ica_text_list *empty = &self->found.empty_folders;
     self->folders = ica_scratch_array(&self->memory, n + empty->n, sizeof *self->folders);
     const size_t *order = ica_index_order(n, by_folder_and_arrival, files, &self->memory);
     for (size_t i = 0; i < n && order; i++) {
@@ -125,7 +125,7 @@ enum ica_status ica_sorted_files_read(struct ica_sorted_files *self, const char 
     }
     choose_examples(self, order);
     for (size_t i = 0; i < empty->n; i++) {
-        (void)add_folder(self, empty->names[i], strlen(empty->names[i]), path, settings);
+        (void)add_folder(self, empty->items[i], strlen(empty->items[i]), path, settings);
     }
     return ICA_OK;
 }

@@ -266,7 +266,7 @@ enum ica_status ica_class_name_read(const char *given, char out[ICA_MAX_CLASS_NA
 {
     char name[ICA_MAX_DECISION_TEXT + 1];
     bool has_controls = false;
-    (void)snprintf(name, sizeof name, "%.*s", (int)ica_text_cut(given, sizeof name - 1), given);
+    ica_text_store(name, sizeof name, given);
     for (char *at = name; *at; at++) {
         if ((unsigned char)*at < ' ' || *at == '\x7f') {
             *at = ' ';
@@ -276,8 +276,7 @@ enum ica_status ica_class_name_read(const char *given, char out[ICA_MAX_CLASS_NA
     if (has_controls) {
         ica_text_tidy_spaces(name);
     }
-    (void)snprintf(out, ICA_MAX_CLASS_NAME + 1, "%.*s", (int)ica_text_cut(name, ICA_MAX_CLASS_NAME),
-                   name);
+    ica_text_store(out, ICA_MAX_CLASS_NAME + 1, name);
     return name[strspn(name, " ")] && strlen(name) <= ICA_MAX_CLASS_NAME
                ? ICA_OK
                : ica_error_set(err, ICA_EINVALID, "A class needs a name of 1 to %d bytes.",

@@ -93,21 +93,21 @@ enum ica_target_state ica_known_target_find(const char *id, const char *folder)
     return !is_known ? ICA_TARGET_UNKNOWN : is_empty ? ICA_TARGET_EMPTIED : ICA_TARGET_IN_USE;
 }
 
-static enum ica_status add_target(const char *records, const char *name,
-                                  struct ica_folder_entries *out, struct ica_error *err)
+static enum ica_status add_target(const char *records, const char *name, struct ica_text_list *out,
+                                  struct ica_error *err)
 {
     struct ica_buffer text = {.max_bytes = PATH_MAX};
     char *path = ica_file_path(records, name);
     bool is_in_use = path && !ica_file_read(path, &text, NULL) && text.size > 0 &&
                      !ica_buffer_append(&text, "", 1, NULL);
     enum ica_status status =
-        is_in_use ? ica_folder_entries_add(out, ica_buffer_text(&text), err) : ICA_OK;
+        is_in_use ? ica_text_list_add(out, ica_buffer_text(&text), err) : ICA_OK;
     ica_buffer_clear(&text);
     free(path);
     return status;
 }
 
-enum ica_status ica_known_targets_list(const char *id, struct ica_folder_entries *out,
+enum ica_status ica_known_targets_list(const char *id, struct ica_text_list *out,
                                        struct ica_error *err)
 {
     char records[PATH_MAX];

@@ -37,7 +37,7 @@ void ica_known_target_set(const char *id, const char *folder, enum ica_target_st
 enum ica_target_state ica_known_target_find(const char *id, const char *folder);
 
 /* Append the folders that are in use. Fails with ICA_ENOMEM. */
-enum ica_status ica_known_targets_list(const char *id, struct ica_folder_entries *out,
+enum ica_status ica_known_targets_list(const char *id, struct ica_text_list *out,
                                        struct ica_error *err) ICA_MUST_CHECK;
 
 #endif

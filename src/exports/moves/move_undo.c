@@ -120,31 +120,31 @@ static enum ica_status find_companions(struct undoing *self, size_t n_entries,
                                        struct ica_error *err)
 {
     const struct ica_walk_options options = {.max_files = MAX_FILES};
-    struct ica_folder_entries folders = {0};
-    struct ica_folder_entries images = {0};
+    struct ica_text_list folders = {0};
+    struct ica_text_list images = {0};
     struct ica_found_list found = {0};
     enum ica_status status = ICA_OK;
     for (size_t i = 0; i < n_entries && !status; i++) {
         if (self->photos[i] && ica_path_exists(self->photos[i])) {
             char *folder = folder_of(self->photos[i]);
-            status = folder ? ica_folder_entries_add(&folders, folder, err)
-                            : ica_error_nomem(err, "a path");
-            status = status ? status : ica_folder_entries_add(&images, self->photos[i], err);
+            status =
+                folder ? ica_text_list_add(&folders, folder, err) : ica_error_nomem(err, "a path");
+            status = status ? status : ica_text_list_add(&images, self->photos[i], err);
             free(folder);
         }
     }
-    status = status ? status : ica_walk(&options, folders.names, folders.n, &found, err);
+    status = status ? status : ica_walk(&options, folders.items, folders.n, &found, err);
     for (size_t i = 0; i < found.n_items && !status; i++) {
         if (found.items[i].named) {
-            status = ica_folder_entries_add(&images, found.items[i].path, err);
+            status = ica_text_list_add(&images, found.items[i].path, err);
         }
     }
     status = status ? status
-                    : ica_companions_find(&self->companions, (const char *const *)images.names,
+                    : ica_companions_find(&self->companions, (const char *const *)images.items,
                                           images.n, err);
     ica_found_list_clear(&found);
-    ica_folder_entries_clear(&folders);
-    ica_folder_entries_clear(&images);
+    ica_text_list_clear(&folders);
+    ica_text_list_clear(&images);
     return status;
 }
 

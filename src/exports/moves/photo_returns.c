@@ -73,7 +73,7 @@ static enum ica_status return_from_all(struct ica_photo_moves *moves, struct awa
                                        struct ica_error *err)
 {
     const struct ica_collection *collection = &moves->snapshot->collection;
-    struct ica_folder_entries folders = {0};
+    struct ica_text_list folders = {0};
     struct ica_desktop_bin bin;
     bool has_bin = ica_desktop_bin_find(&bin, collection);
     char real_bin[PATH_MAX] = "";
@@ -84,11 +84,11 @@ static enum ica_status return_from_all(struct ica_photo_moves *moves, struct awa
         ica_desktop_bin_tidy(&bin);
     }
     for (size_t i = 0; i < folders.n && !status; i++) {
-        if (strcmp(folders.names[i], real_bin) != 0) {
-            return_from(moves, folders.names[i], awaited);
+        if (strcmp(folders.items[i], real_bin) != 0) {
+            return_from(moves, folders.items[i], awaited);
         }
     }
-    ica_folder_entries_clear(&folders);
+    ica_text_list_clear(&folders);
     return status;
 }
 

@@ -55,11 +55,11 @@ enum ica_status ica_folder_overview(const char *folder, ica_subfolder_visit *vis
 {
     const double end_s = ica_now_s() + COUNTING_S;
     struct budget budget = {0};
-    struct ica_folder_entries entries = {0};
+    struct ica_text_list entries = {0};
     enum ica_status status = ica_folder_entries_read(&entries, folder, NULL, 0, err);
     *total = (struct ica_image_count){0};
     for (size_t i = 0; i < entries.n && !status; i++) {
-        const char *name = entries.names[i];
+        const char *name = entries.items[i];
         char path[PATH_MAX];
         struct stat info;
         if (*name == '.' || !join(path, folder, name) || stat(path, &info)) {
@@ -75,7 +75,7 @@ enum ica_status ica_folder_overview(const char *folder, ica_subfolder_visit *vis
             status = visit(context, name, count, err);
         }
     }
-    ica_folder_entries_clear(&entries);
+    ica_text_list_clear(&entries);
     return status;
 }
 
@@ -100,19 +100,19 @@ bool ica_folder_path_show(const char *path, char text[static ICA_SHOWN_PATH_SIZE
  * folder that is shown like it. */
 static bool respell(char path[static PATH_MAX], size_t start)
 {
-    struct ica_folder_entries entries = {0};
+    struct ica_text_list entries = {0};
     char text[ICA_SHOWN_PATH_SIZE];
     bool is_found = false;
     (void)snprintf(text, sizeof text, "%.*s.", (int)start, path);
     if (!ica_folder_entries_read(&entries, text, NULL, 0, NULL)) {
         for (size_t i = 0; i < entries.n && !is_found; i++) {
-            is_found = ica_folder_path_show(entries.names[i], text) && !strcmp(text, path + start);
+            is_found = ica_folder_path_show(entries.items[i], text) && !strcmp(text, path + start);
             if (is_found) {
-                (void)snprintf(path + start, PATH_MAX - start, "%s", entries.names[i]);
+                (void)snprintf(path + start, PATH_MAX - start, "%s", entries.items[i]);
             }
         }
     }
-    ica_folder_entries_clear(&entries);
+    ica_text_list_clear(&entries);
     return is_found;
 }
 

@@ -49,21 +49,9 @@ char *ica_path_below(const char *folder, const char *name)
     return path;
 }
 
-enum ica_status ica_folder_entries_add(struct ica_folder_entries *entries, const char *name,
-                                       struct ica_error *err)
-{
-    char *copy = ica_text_copy(name);
-    if (!copy || !ICA_RESERVE(entries->names, entries->capacity, entries->n + 1)) {
-        free(copy);
-        return ica_error_nomem(err, "the list of files");
-    }
-    entries->names[entries->n++] = copy;
-    return ICA_OK;
-}
-
 /* scandir() does the same, but cannot be interrupted, and a folder on a network drive may have a
  * million entries. */
-enum ica_status ica_folder_entries_read(struct ica_folder_entries *entries, const char *path,
+enum ica_status ica_folder_entries_read(struct ica_text_list *entries, const char *path,
                                         const struct ica_monitor *monitor, size_t n_found,
                                         struct ica_error *err)
 {
@@ -77,7 +65,7 @@ enum ica_status ica_folder_entries_read(struct ica_folder_entries *entries, cons
         if (!ica_monitor_step(monitor, ICA_STAGE_FINDING, n_found, 0)) {
             status = ica_error_set(err, ICA_ECANCELLED, "The operation was cancelled.");
         } else if (strcmp(entry->d_name, ".") != 0 && strcmp(entry->d_name, "..") != 0) {
-            status = ica_folder_entries_add(entries, entry->d_name, err);
+            status = ica_text_list_add(entries, entry->d_name, err);
         }
         errno = 0;
     }
@@ -86,13 +74,7 @@ enum ica_status ica_folder_entries_read(struct ica_folder_entries *entries, cons
     }
     (void)closedir(folder);
     if (!status && entries->n > 0) {
-        qsort(entries->names, entries->n, sizeof *entries->names, ica_compare_texts);
+        qsort(entries->items, entries->n, sizeof *entries->items, ica_compare_texts);
     }
     return status;
-}
-
-void ica_folder_entries_clear(struct ica_folder_entries *entries)
-{
-    ica_texts_free(entries->names, entries->n);
-    *entries = (struct ica_folder_entries){0};
 }

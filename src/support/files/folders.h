@@ -7,6 +7,7 @@
 
 #include "base/error.h"
 #include "base/parallel.h"
+#include "base/text.h"
 
 /* ---- Paths ---- */
 
@@ -24,25 +25,11 @@ char *ica_path_below(const char *folder, const char *name);
 
 /* ---- The names in one folder, sorted bytewise ---- */
 
-/* Zero-initialised is empty. */
-struct ica_folder_entries {
-    char **names; /* owned */
-    size_t n;
-    size_t capacity;
-};
-
 /* Read the names in the folder `path`, except "." and "..". `n_found`, the number of files found so
  * far, is reported to `monitor`. Fails with ICA_ECANCELLED, ICA_ENOMEM or a system error. Clear
  * `entries` even on failure. */
-enum ica_status ica_folder_entries_read(struct ica_folder_entries *entries, const char *path,
+enum ica_status ica_folder_entries_read(struct ica_text_list *entries, const char *path,
                                         const struct ica_monitor *monitor, size_t n_found,
                                         struct ica_error *err) ICA_MUST_CHECK;
-
-/* Append a copy of `name`, without sorting. Fails with ICA_ENOMEM. */
-enum ica_status ica_folder_entries_add(struct ica_folder_entries *entries, const char *name,
-                                       struct ica_error *err) ICA_MUST_CHECK;
-
-/* Free everything and return to all zero. */
-void ica_folder_entries_clear(struct ica_folder_entries *entries);
 
 #endif

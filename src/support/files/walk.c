@@ -220,7 +220,7 @@ static enum ica_status walk_deeper(struct walk *walk, const char *folder, const 
     size_t n_before = walk->list->n_items;
     status = walk_folder(walk, folder);
     return !status && walk->options->lists_empty_folders && walk->list->n_items == n_before
-               ? ica_folder_entries_add(&walk->list->empty_folders, folder, walk->err)
+               ? ica_text_list_add(&walk->list->empty_folders, folder, walk->err)
                : status;
 }
 
@@ -283,7 +283,7 @@ static enum ica_status walk_entry(struct walk *walk, const char *path, const cha
 static enum ica_status walk_folder(struct walk *walk, const char *folder)
 {
     struct ica_error failure = {0};
-    struct ica_folder_entries entries = {0};
+    struct ica_text_list entries = {0};
     enum ica_status status = ica_folder_entries_read(&entries, folder, walk->options->monitor,
                                                      walk->list->n_items, &failure);
     if (status == ICA_ECANCELLED || status == ICA_ENOMEM) {
@@ -292,12 +292,12 @@ static enum ica_status walk_folder(struct walk *walk, const char *folder)
         status = append(walk, ica_text_copy(folder), true, NULL, &failure);
     }
     for (size_t i = 0; i < entries.n && !status; i++) {
-        char *path = ica_path_below(folder, entries.names[i]);
+        char *path = ica_path_below(folder, entries.items[i]);
         status =
-            path ? walk_entry(walk, path, entries.names[i]) : ica_error_nomem(walk->err, "a path");
+            path ? walk_entry(walk, path, entries.items[i]) : ica_error_nomem(walk->err, "a path");
         free(path);
     }
-    ica_folder_entries_clear(&entries);
+    ica_text_list_clear(&entries);
     return status;
 }
 
@@ -429,6 +429,6 @@ void ica_found_list_clear(struct ica_found_list *list)
     free(list->items);
     free(list->left_out);
     free(list->sorted);
-    ica_folder_entries_clear(&list->empty_folders);
+    ica_text_list_clear(&list->empty_folders);
     *list = (struct ica_found_list){0};
 }

@@ -39,8 +39,8 @@ struct ica_found_list {
     char *left_out;    /* owned; the first folder counted in `n_left_out` */
     size_t n_sorted;   /* folders left out by `skips_sorted` */
     char *sorted;      /* owned; the first of them */
-    struct ica_folder_entries empty_folders; /* paths; only with `lists_empty_folders` */
-    size_t n_excluded;                       /* files and folders that match `excluded` */
+    struct ica_text_list empty_folders; /* paths; only with `lists_empty_folders` */
+    size_t n_excluded;                  /* files and folders that match `excluded` */
 };
 
 struct ica_walk_options {

@@ -19,53 +19,46 @@
 
 #define LEVELS 2 /* the name that differs is the part's own, or its parent's */
 
-/* Sorted, and without repeats. Starts all zero. */
-struct path_set {
-    char **paths; /* all owned */
-    size_t n;
-    size_t capacity;
-};
-
-static size_t place_in(const struct path_set *set, const char *path)
+/* The lists of paths are sorted, and have no repeats. */
+static size_t place_in(const struct ica_text_list *set, const char *path)
 {
     size_t i = 0;
-    ICA_LOWER_BOUND(i, set->n, k, strcmp(set->paths[k], path) < 0);
+    ICA_LOWER_BOUND(i, set->n, k, strcmp(set->items[k], path) < 0);
     return i;
 }
 
-static bool contains(const struct path_set *set, const char *path)
+static bool contains(const struct ica_text_list *set, const char *path)
 {
     size_t i = place_in(set, path);
-    return i < set->n && strcmp(set->paths[i], path) == 0;
+    return i < set->n && strcmp(set->items[i], path) == 0;
 }
 
 /* False when out of memory, like every add_*() of this file. */
-static bool add_path(struct path_set *set, const char *path)
+static bool add_path(struct ica_text_list *set, const char *path)
 {
     if (contains(set, path)) {
         return true;
     }
     size_t i = place_in(set, path);
-    char *copy = ica_text_copy(path);
-    if (!copy || !ICA_RESERVE(set->paths, set->capacity, set->n + 1)) {
-        free(copy);
+    if (ica_text_list_add(set, path, NULL)) {
         return false;
     }
-    memmove(set->paths + i + 1, set->paths + i, (set->n++ - i) * sizeof *set->paths);
-    set->paths[i] = copy;
+    char *copy = set->items[set->n - 1];
+    memmove(set->items + i + 1, set->items + i, (set->n - 1 - i) * sizeof *set->items);
+    set->items[i] = copy;
     return true;
 }
 
 /* A folder that cannot be listed has no entries. */
-static size_t read_entries(struct ica_folder_entries *entries, const char *folder)
+static size_t read_entries(struct ica_text_list *entries, const char *folder)
 {
     return ica_folder_entries_read(entries, folder, NULL, 0, NULL) ? 0 : entries->n;
 }
 
 /* The parts of Takeout exports that a listing has files of. */
 struct listed {
-    struct path_set parts;
-    struct path_set folders; /* those with files, without the path of their part */
+    struct ica_text_list parts;
+    struct ica_text_list folders; /* those with files, without the path of their part */
 };
 
 static bool add_listed(struct listed *listed, const char *root, const char *file)
@@ -88,24 +81,24 @@ static bool is_part(const char *path)
     return below && !*below && access(path, F_OK) == 0;
 }
 
-static bool add_parts_beside(struct path_set *parts, const char *part)
+static bool add_parts_beside(struct ica_text_list *parts, const char *part)
 {
     const char *rest = part + strlen(part);
     bool ok = true;
     for (int level = 0; level < LEVELS && rest > part + 1 && ok; level++) {
         const char *name = (const char *)memrchr(part, '/', (size_t)(rest - 1 - part)) + 1;
-        struct ica_folder_entries entries = {0};
+        struct ica_text_list entries = {0};
         char path[PATH_MAX];
         int parent = snprintf(path, sizeof path, "%.*s", (int)(name - part), part);
         size_t n = read_entries(&entries, path);
         for (size_t i = 0; i < n && ok; i++) {
             int length =
-                snprintf(path, sizeof path, "%.*s%s/%s", parent, part, entries.names[i], rest);
+                snprintf(path, sizeof path, "%.*s%s/%s", parent, part, entries.items[i], rest);
             if (length < PATH_MAX && is_part(path)) {
                 ok = add_path(parts, path);
             }
         }
-        ica_folder_entries_clear(&entries);
+        ica_text_list_clear(&entries);
         rest = name;
     }
     return ok;
@@ -129,17 +122,17 @@ static bool add_file(struct ica_folder_files *files, const char *folder, const c
 static bool add_json_files(struct ica_folder_files *files, const char *part, const char *below)
 {
     char folder[PATH_MAX];
-    struct ica_folder_entries entries = {0};
+    struct ica_text_list entries = {0};
     bool fits = snprintf(folder, sizeof folder, "%s%s", part, below) < PATH_MAX;
     size_t n = fits ? read_entries(&entries, folder) : 0;
     bool ok = true;
     for (size_t i = 0; i < n && ok; i++) {
-        const char *name = entries.names[i];
+        const char *name = entries.items[i];
         if (strcasecmp(name + ica_path_stem_length(name), ".json") == 0) {
             ok = add_file(files, folder, name);
         }
     }
-    ica_folder_entries_clear(&entries);
+    ica_text_list_clear(&entries);
     return ok;
 }
 
@@ -148,24 +141,24 @@ enum ica_status ica_takeout_list_other_parts(struct ica_image_folder *folder,
                                              struct ica_folder_files *out, struct ica_error *err)
 {
     struct listed listed = {0};
-    struct path_set parts = {0};
+    struct ica_text_list parts = {0};
     char *root = ica_path_below(folder->path, "");
     bool ok = root != NULL;
     for (size_t i = 0; i < files->n_items && ok; i++) {
         ok = add_listed(&listed, root, files->items[i].path);
     }
     for (size_t i = 0; i < listed.parts.n && ok; i++) {
-        ok = add_parts_beside(&parts, listed.parts.paths[i]);
+        ok = add_parts_beside(&parts, listed.parts.items[i]);
     }
     for (size_t i = 0; i < parts.n; i++) {
-        bool is_other = !contains(&listed.parts, parts.paths[i]);
+        bool is_other = !contains(&listed.parts, parts.items[i]);
         for (size_t k = 0; is_other && k < listed.folders.n && ok; k++) {
-            ok = add_json_files(out, parts.paths[i], listed.folders.paths[k]);
+            ok = add_json_files(out, parts.items[i], listed.folders.items[k]);
         }
     }
     free(root);
-    ica_texts_free(parts.paths, parts.n);
-    ica_texts_free(listed.parts.paths, listed.parts.n);
-    ica_texts_free(listed.folders.paths, listed.folders.n);
+    ica_text_list_clear(&parts);
+    ica_text_list_clear(&listed.parts);
+    ica_text_list_clear(&listed.folders);
     return ok ? ICA_OK : ica_error_nomem(err, "the list of files");
 }

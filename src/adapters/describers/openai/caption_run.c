@@ -83,13 +83,6 @@ static enum ica_status check(const struct run *run, struct ica_error *err)
                : ica_error_set(err, ICA_ECANCELLED, "Captioning was cancelled.");
 }
 
-static void set_note(char note[ICA_MAX_NOTE], const char *text)
-{
-    size_t length = ica_text_cut(text, ICA_MAX_NOTE - 1);
-    memcpy(note, text, length);
-    note[length] = 0;
-}
-
 static void end_cluster(struct run *run, struct slot *slot)
 {
     ica_client_cancel(&run->client, &slot->call);
@@ -99,7 +92,7 @@ static void end_cluster(struct run *run, struct slot *slot)
 
 static void end_with_note(struct run *run, struct slot *slot, const char *note)
 {
-    set_note(run->out[slot->cluster].note, note);
+    ica_text_store(run->out[slot->cluster].note, ICA_MAX_NOTE, note);
     end_cluster(run, slot);
 }
 
@@ -107,11 +100,11 @@ static void end_with_note(struct run *run, struct slot *slot, const char *note)
 static void stop(struct run *run, const char *note)
 {
     size_t n = run->request->clustering->n_clusters;
-    set_note(run->stop_note, note);
+    ica_text_store(run->stop_note, ICA_MAX_NOTE, note);
     run->stopped = true;
     ica_log(ICA_LOG_INFO, "openai", "%s Skipping the remaining groups.", run->stop_note);
     for (; run->n_begun < n; run->n_begun++) {
-        set_note(run->out[run->n_begun].note, note);
+        ica_text_store(run->out[run->n_begun].note, ICA_MAX_NOTE, note);
         run->n_done++;
     }
 }

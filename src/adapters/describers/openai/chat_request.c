@@ -154,9 +154,7 @@ static void keep_line(const json_t *message, char told[ICA_CHAT_MAX_TOLD])
 {
     char line[ICA_MAX_DESCRIPTION];
     clean(message, line);
-    size_t length = ica_text_cut(line, ICA_CHAT_MAX_TOLD - 1);
-    memcpy(told, line, length);
-    told[length] = 0;
+    ica_text_store(told, ICA_CHAT_MAX_TOLD, line);
 }
 
 /* {"error": {"message": ...}}, {"error": ...}, {"message": ...} or {"detail": ...}; gateways put

@@ -237,7 +237,5 @@ void ica_caption_failure_say(const struct ica_caption_failure *failure,
         SAY("declined to describe the images.", host);
         break;
     }
-    size_t length = ica_text_cut(text, ICA_MAX_NOTE - 1);
-    memcpy(note, text, length);
-    note[length] = 0;
+    ica_text_store(note, ICA_MAX_NOTE, text);
 }

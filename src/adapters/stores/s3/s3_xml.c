@@ -112,11 +112,9 @@ static void end_failure_element(void *context, const char *name, const char *tex
 {
     struct ica_s3_failure *failure = context;
     if (strcmp(name, "Code") == 0) {
-        (void)snprintf(failure->code, sizeof failure->code, "%.*s",
-                       (int)ica_text_cut(text, sizeof failure->code - 1), text);
+        ica_text_store(failure->code, sizeof failure->code, text);
     } else if (strcmp(name, "Message") == 0) {
-        (void)snprintf(failure->message, sizeof failure->message, "%.*s",
-                       (int)ica_text_cut(text, sizeof failure->message - 1), text);
+        ica_text_store(failure->message, sizeof failure->message, text);
     }
 }
 

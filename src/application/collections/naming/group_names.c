@@ -185,8 +185,7 @@ void ica_description_rename(struct ica_description *description, const char *nam
             memcpy(description->suggestions[n++], text, strlen(text) + 1);
         }
     }
-    (void)snprintf(description->text, sizeof description->text, "%.*s",
-                   (int)ica_text_cut(name, sizeof description->text - 1), name);
+    ica_text_store(description->text, sizeof description->text, name);
 }
 
 /* ---- Naming a batch of groups, distinctly from all others ---- */

@@ -202,8 +202,7 @@ static struct ica_group_state survey_group(const struct loader *loader, int64_t 
     }
     if (text) {
         struct ica_description *description = &group.description;
-        (void)snprintf(description->text, sizeof description->text, "%.*s",
-                       (int)ica_text_cut(text->text, sizeof description->text - 1), text->text);
+        ica_text_store(description->text, sizeof description->text, text->text);
         description->score = text->score;
         description->is_broad = text->is_broad;
         memcpy(description->label, text->label, sizeof description->label);
