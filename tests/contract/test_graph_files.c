@@ -27,14 +27,12 @@ static enum ica_status list(const char *path)
 static enum ica_status scan(const void *bytes, size_t size, struct ica_onnx_summary *summary)
 {
     /* A copy of exactly that size, so that a sanitizer sees what is read behind it. */
-    char *copy = malloc(size + 1);
+    uint8_t *copy = malloc(size + !size);
     assert_non_null(copy);
     memcpy(copy, bytes, size);
-    FILE *file = fmemopen(copy, size ? size : 1, "r");
-    assert_non_null(file);
     err = (struct ica_error){0};
-    enum ica_status status = ica_onnx_scan(file, size, summary, &err);
-    assert_int_equal(fclose(file), 0);
+    enum ica_status status =
+        ica_onnx_scan((struct ica_onnx_span){copy, copy + size}, summary, &err);
     free(copy);
     return status;
 }
@@ -123,8 +121,6 @@ static void test_cut_off(void **state)
     ica_buffer_init(&bytes, 1 << 20);
     assert_int_equal(ica_file_read(GRAPHS "external.onnx", &bytes, NULL), ICA_OK);
     assert_int_equal(scan(bytes.data, bytes.size, &summary), ICA_OK);
-    assert_int_equal(summary.ir_version, 8);
-    assert_int_equal(summary.opset, 17);
     assert_int_equal(summary.n_files, 1);
     assert_int_equal(summary.files[0].min_bytes, 96);
     size_t n_refused = 0;
@@ -217,7 +213,6 @@ static void test_towers_are_cut_apart(void **state)
     }
     assert_false(names(&parts[0], "logits_per_image") || names(&parts[1], "logits_per_image"));
     assert_int_equal(scan(parts[0].data, parts[0].size, &summary), ICA_OK);
-    assert_int_equal(summary.opset, 17);
     assert_int_equal(cut(&parts[0], "image_embeds", &again), ICA_OK);
     assert_int_equal(again.size, parts[0].size);
     assert_memory_equal(again.data, parts[0].data, again.size);

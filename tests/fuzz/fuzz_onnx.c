@@ -30,14 +30,8 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
     struct ica_onnx_summary summary;
     struct ica_error err = {0};
-    if (size == 0) {
-        return 0; /* fmemopen() wants a byte */
-    }
-    FILE *file = fmemopen((void *)data, size, "r");
-    if (!file) {
-        return 0;
-    }
-    enum ica_status status = ica_onnx_scan(file, size, &summary, &err);
+    enum ica_status status =
+        ica_onnx_scan((struct ica_onnx_span){data, data + size}, &summary, &err);
     if (summary.n_files > ICA_MAX_ONNX_FILES || (status && !err.text[0])) {
         abort();
     }
@@ -47,7 +41,6 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
             abort();
         }
     }
-    (void)fclose(file);
     cut_twice(data, size);
     return 0;
 }

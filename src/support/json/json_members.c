@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "support/json/json_members.h"
 
+#include "base/text_file.h"
 #include <stdio.h>
 #include <string.h>
 
@@ -180,4 +181,21 @@ int ica_member_get_word(const struct ica_json_document *document, const json_t *
     int value = fallback;
     ica_member_word(document, object, member, choices, fallback == ICA_MEMBER_NEEDED, &value);
     return value;
+}
+
+enum ica_status ica_json_file_read(const char *path, size_t max_bytes, json_t **root,
+                                   struct ica_error *err)
+{
+    struct ica_buffer text = {.max_bytes = max_bytes};
+    json_error_t syntax;
+    enum ica_status status = ica_text_file_read(path, &text, err);
+    *root = status ? NULL
+                   : json_loadb(ica_buffer_text(&text), text.size, JSON_REJECT_DUPLICATES, &syntax);
+    ica_buffer_clear(&text);
+    if (status) {
+        return ica_error_prefix(err, status, "%.200s: ", path);
+    }
+    return *root ? ICA_OK
+                 : ica_error_set(err, ICA_EINVALID, "%.200s, line %d: invalid JSON (%s).", path,
+                                 syntax.line, syntax.text);
 }

@@ -11,6 +11,11 @@
 #include "base/choice.h"
 #include "base/error.h"
 
+/* Parse a text file of up to `max_bytes` into the owned `*root`, which is NULL after a failure.
+ * Messages name the file. Fails like ica_file_read(), or with ICA_EINVALID. */
+enum ica_status ica_json_file_read(const char *path, size_t max_bytes, json_t **root,
+                                   struct ica_error *err) ICA_MUST_CHECK;
+
 /* A document while it is read. */
 struct ica_json_document {
     const char *path; /* for messages; NULL if not from a file */

@@ -33,10 +33,9 @@ bool ica_onnx_read_field(struct ica_onnx_span *rest, struct ica_onnx_field *out)
     out->number = tag >> 3;
     switch ((enum wire)(tag & 7)) {
     case WIRE_VARINT:
-        if (!read_varint(rest, &size)) {
+        if (!read_varint(rest, &out->value)) {
             return false;
         }
-        size = 0;
         break;
     case WIRE_BYTES:
         if (!read_varint(rest, &size) || size > (uint64_t)(rest->end - rest->at)) {

@@ -27,6 +27,7 @@ struct ica_onnx_field {
     uint64_t number;
     struct ica_onnx_span whole;   /* the whole field, including its tag */
     struct ica_onnx_span content; /* payload of a length-delimited field; else empty */
+    uint64_t value;               /* of an integer or enum field; else 0 */
 };
 
 /* Take the next field off `rest`; false when it is damaged. */

@@ -9,7 +9,6 @@
 #include <string.h>
 
 #include "base/buffer.h"
-#include "base/text_file.h"
 #include "domain/model_preset.h"
 #include "ports/checkpoint.h"
 #include "ports/tokenizer.h"
@@ -301,19 +300,10 @@ static void read_whole(const struct ica_json_document *manifest, struct ica_mode
 enum ica_status ica_manifest_read(const char *path, struct ica_model *model,
                                   struct ica_model_package *package, struct ica_error *err)
 {
-    struct ica_buffer text = {.max_bytes = ICA_MAX_MANIFEST_BYTES};
-    enum ica_status status = ica_text_file_read(path, &text, err);
+    json_t *root = NULL;
+    enum ica_status status = ica_json_file_read(path, ICA_MAX_MANIFEST_BYTES, &root, err);
     if (status) {
-        ica_buffer_clear(&text);
-        return ica_error_prefix(err, status == ICA_ETOOLARGE ? ICA_EINVALID : status,
-                                "%.200s: ", path);
-    }
-    json_error_t syntax;
-    json_t *root = json_loadb(ica_buffer_text(&text), text.size, JSON_REJECT_DUPLICATES, &syntax);
-    ica_buffer_clear(&text);
-    if (!root) {
-        return ica_error_set(err, ICA_EINVALID, "%.200s, line %d: invalid JSON (%s).", path,
-                             syntax.line, syntax.text);
+        return status == ICA_ETOOLARGE ? ICA_EINVALID : status;
     }
     const struct ica_json_document manifest = {
         .path = path, .root = root, .err = err, .status = &status};

@@ -5,7 +5,6 @@
 
 #include <stddef.h>
 #include <stdint.h>
-#include <stdio.h>
 
 #include "base/buffer.h"
 #include "base/error.h"
@@ -13,9 +12,6 @@
 #include "support/onnx/onnx_wire.h"
 
 /* ---- Metadata (onnx_scan.c) ---- */
-
-/* Reads an ONNX file's metadata without its weights: the wire format of protocol buffers
- * (protobuf.dev, "Encoding") with the field numbers of onnx.proto. */
 
 #define ICA_MAX_ONNX_LOCATION 512
 #define ICA_MAX_ONNX_FILES    24
@@ -27,16 +23,13 @@ struct ica_onnx_file {
 };
 
 struct ica_onnx_summary {
-    uint64_t ir_version;
-    uint64_t opset; /* version of the default domain; 0 if absent */
     size_t n_files;
     struct ica_onnx_file files[ICA_MAX_ONNX_FILES];
 };
 
-/* Scan the first `size` bytes of `file` in one pass and constant memory. Fails with ICA_EMODEL (not
- * ONNX, damaged or truncated), ICA_ETOOLARGE (too many data files, or nested too deep) or
- * ICA_EIO. */
-enum ica_status ica_onnx_scan(FILE *file, uint64_t size, struct ica_onnx_summary *out,
+/* Scan a model without touching its weights. Fails with ICA_EMODEL (not ONNX, damaged or
+ * truncated) or ICA_ETOOLARGE (too many data files, or nested too deep). */
+enum ica_status ica_onnx_scan(struct ica_onnx_span model, struct ica_onnx_summary *out,
                               struct ica_error *err) ICA_MUST_CHECK;
 
 /* ---- Subgraphs (onnx_cut.c) ---- */

@@ -7,6 +7,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/mman.h>
 #include <sys/stat.h>
 
 #include "adapters/model_formats/onnx/onnx_graph.h"
@@ -14,13 +15,6 @@
 #include "base/text.h"
 
 #define MAX_CUT_BYTES ((size_t)1 << 31) /* what one ONNX file may hold */
-
-static bool ends_with(const char *text, const char *end)
-{
-    size_t length = strlen(text);
-    size_t end_length = strlen(end);
-    return length > end_length && strcmp(text + length - end_length, end) == 0;
-}
 
 /* Owned path of `name` in the folder of `graph`; NULL when memory is short. */
 static char *beside(const char *graph, const char *name)
@@ -95,30 +89,35 @@ static enum ica_status add_file(const char *graph, const char *name, uint64_t mi
     return status;
 }
 
+/* The file is mapped, so that the weights in it are never read. */
+static enum ica_status scan_file(const char *path, struct ica_onnx_summary *out,
+                                 struct ica_error *err)
+{
+    int fd = -1;
+    uint64_t size = 0;
+    enum ica_status status = ica_file_open(path, &fd, &size, err);
+    if (!status && size == 0) {
+        status = ica_error_set(err, ICA_EMODEL, "Not an ONNX graph.");
+    }
+    uint8_t *bytes = status ? NULL : mmap(NULL, size, PROT_READ, MAP_PRIVATE, fd, 0);
+    if (bytes == MAP_FAILED) {
+        status = ica_error_set_errno(err, errno);
+    } else if (bytes) {
+        status = ica_onnx_scan((struct ica_onnx_span){bytes, bytes + size}, out, err);
+        (void)munmap(bytes, size);
+    }
+    ica_file_release(fd);
+    return status ? ica_error_prefix(err, status, "%.200s: ", path) : ICA_OK;
+}
+
 static enum ica_status list_onnx(const char *path, struct ica_graph_files *out,
                                  struct ica_error *err)
 {
-    struct stat info;
-    FILE *file = fopen(path, "rbe");
-    if (!file || fstat(fileno(file), &info)) {
-        enum ica_status status = ica_error_set_errno(err, errno);
-        if (file) {
-            (void)fclose(file);
-        }
-        return ica_error_prefix(err, status, "%.200s: ", path);
+    struct ica_onnx_summary summary = {0};
+    enum ica_status status = scan_file(path, &summary, err);
+    for (size_t i = 0; !status && i < summary.n_files; i++) {
+        status = add_file(path, summary.files[i].location, summary.files[i].min_bytes, out, err);
     }
-    struct ica_onnx_summary *summary = malloc(sizeof *summary);
-    enum ica_status status = summary ? ICA_OK : ica_error_nomem(err, "a graph");
-    if (!status) {
-        uint64_t size = S_ISREG(info.st_mode) ? (uint64_t)info.st_size : 0;
-        status = ica_onnx_scan(file, size, summary, err);
-        status = status ? ica_error_prefix(err, status, "%.200s: ", path) : ICA_OK;
-    }
-    for (size_t i = 0; !status && i < summary->n_files; i++) {
-        status = add_file(path, summary->files[i].location, summary->files[i].min_bytes, out, err);
-    }
-    free(summary);
-    (void)fclose(file);
     return status;
 }
 
@@ -139,10 +138,10 @@ static enum ica_status list(struct ica_graph_reader *self, const char *path,
 {
     (void)self;
     *out = (struct ica_graph_files){0};
-    if (ends_with(path, ".xml")) {
+    if (ica_text_ends_with(path, ".xml")) {
         return list_ir(path, out, err);
     }
-    if (ends_with(path, ".onnx")) {
+    if (ica_text_ends_with(path, ".onnx")) {
         return list_onnx(path, out, err);
     }
     return ica_error_set(

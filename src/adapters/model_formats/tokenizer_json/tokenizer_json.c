@@ -168,8 +168,7 @@ static enum ica_status decode(struct ica_tokenizer *self, const uint32_t ids[], 
     }
     status = status ? status : ica_unicode_read(&valid, ica_buffer_text(&bytes), bytes.size, err);
     if (!status) {
-        (void)snprintf(text, size, "%.*s", (int)ica_text_cut(ica_buffer_text(&valid), size - 1),
-                       ica_buffer_text(&valid));
+        ica_text_store(text, size, ica_buffer_text(&valid));
     }
     ica_buffer_clear(&bytes);
     ica_buffer_clear(&valid);
@@ -311,26 +310,6 @@ static enum ica_status read_root(struct tokenizer *tokenizer,
     return status ? status : read_padding(tokenizer, reader, root, tower);
 }
 
-static enum ica_status read_file(struct tokenizer *tokenizer, const char *path,
-                                 const struct ica_text_tower *tower, struct ica_error *err)
-{
-    struct ica_buffer text = {.max_bytes = ICA_MAX_TOKENIZER_FILE_BYTES};
-    enum ica_status status = ica_file_read(path, &text, err);
-    if (status) {
-        ica_buffer_clear(&text);
-        return ica_error_prefix(err, status, "The tokenizer %.200s: ", path);
-    }
-    const struct ica_json_document reader = {.path = path, .err = err};
-    json_error_t fault;
-    json_t *root = json_loadb(ica_buffer_text(&text), text.size, JSON_REJECT_DUPLICATES, &fault);
-    ica_buffer_clear(&text);
-    status = root ? read_root(tokenizer, &reader, root, tower)
-                  : ica_error_set(err, ICA_EINVALID, "%.200s, line %d: invalid JSON (%s).", path,
-                                  fault.line, fault.text);
-    json_decref(root);
-    return status;
-}
-
 enum ica_status ica_tokenizer_json_open(struct ica_tokenizer **out, const char *path,
                                         const struct ica_text_tower *tower, struct ica_error *err)
 {
@@ -340,7 +319,11 @@ enum ica_status ica_tokenizer_json_open(struct ica_tokenizer **out, const char *
         return ica_error_nomem(err, "the tokenizer");
     }
     tokenizer->base.ops = &ops;
-    enum ica_status status = read_file(tokenizer, path, tower, err);
+    const struct ica_json_document reader = {.path = path, .err = err};
+    json_t *root = NULL;
+    enum ica_status status = ica_json_file_read(path, ICA_MAX_TOKENIZER_FILE_BYTES, &root, err);
+    status = status ? status : read_root(tokenizer, &reader, root, tower);
+    json_decref(root);
     if (status) {
         destroy(&tokenizer->base);
         return status;

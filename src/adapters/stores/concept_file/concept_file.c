@@ -16,9 +16,9 @@
 #include "base/file_io.h"
 #include "base/memory.h"
 #include "base/text.h"
-#include "base/text_file.h"
 #include "domain/vectors/dot.h"
 #include "support/json/json_building.h"
+#include "support/json/json_members.h"
 
 #define MAX_FILE_BYTES ((size_t)256 << 20)
 #define FORMAT_NAME    "image-cluster-ai own concepts "
@@ -131,21 +131,12 @@ static enum ica_status load(struct ica_concept_store *self, struct ica_own_conce
                             struct ica_error *err)
 {
     const struct concept_file *file = (const struct concept_file *)self;
-    struct ica_buffer text = {.max_bytes = MAX_FILE_BYTES};
-    enum ica_status status = ica_text_file_read(file->path, &text, err);
+    json_t *root = NULL;
+    enum ica_status status = ica_json_file_read(file->path, MAX_FILE_BYTES, &root, err);
     if (status) {
-        ica_buffer_clear(&text);
-        return status == ICA_ENOTFOUND
-                   ? ICA_OK
-                   : ica_error_prefix(err, status,
-                                      "Cannot read the custom concepts in %.200s: ", file->path);
+        return status == ICA_ENOTFOUND ? ICA_OK : status == ICA_EINVALID ? ICA_ECORRUPT : status;
     }
-    json_error_t fault;
-    json_t *root = json_loadb(ica_buffer_text(&text), text.size, JSON_REJECT_DUPLICATES, &fault);
-    ica_buffer_clear(&text);
-    status = root ? read_list(file, root, out, err)
-                  : ica_error_set(err, ICA_ECORRUPT, "%.200s, line %d: %.100s.", file->path,
-                                  fault.line, fault.text);
+    status = read_list(file, root, out, err);
     json_decref(root);
     if (status) {
         ica_own_concepts_clear(out);

@@ -122,20 +122,13 @@ static enum ica_status load(struct ica_key_store *self, struct ica_access_keys *
                             struct ica_error *err)
 {
     const struct key_file *file = (const struct key_file *)self;
-    struct ica_buffer text = {.max_bytes = MAX_FILE_BYTES};
-    json_error_t fault;
-    enum ica_status status = ica_file_read(file->path, &text, err);
+    json_t *root = NULL;
+    enum ica_status status = ica_json_file_read(file->path, MAX_FILE_BYTES, &root, err);
     if (status) {
-        ica_buffer_clear(&text);
-        return status == ICA_ENOTFOUND ? ICA_OK
-                                       : ica_error_prefix(err, status, "%.200s: ", file->path);
+        return status == ICA_ENOTFOUND ? ICA_OK : status;
     }
-    json_t *root = json_loadb(ica_buffer_text(&text), text.size, JSON_REJECT_DUPLICATES, &fault);
-    status = root ? read_keys(file->path, root, out, err)
-                  : ica_error_set(err, ICA_EINVALID, "%.200s, line %d: %.100s.", file->path,
-                                  fault.line, fault.text);
+    status = read_keys(file->path, root, out, err);
     json_decref(root);
-    ica_buffer_clear(&text);
     if (status) {
         ica_access_keys_clear(out);
     } else {
