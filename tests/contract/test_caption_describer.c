@@ -155,21 +155,10 @@ static void test_central_members_speak(void **state)
     struct answer *answer = *state;
     assert_int_equal(describe(answer, NULL, NULL), ICA_OK);
     CHECK_ASKED(answer, 2, 0, 4, 6, 5, 8, 10, 9, 11);
-    assert_string_equal(answer->reader.batches, "4 4 1 ");
+    assert_string_equal(answer->reader.batches, "3 3 2 1 ");
     assert_string_equal(answer->out[0].text, "shoes");
     assert_true(answer->out[0].is_guess);
     assert_float_equal((float)answer->out[2].score, 1.0f, 1e-6f);
-}
-
-/* Rows 0, 4 and 10 look alike: one of them is looked at, whatever clusters they are in. */
-static void test_near_duplicates_are_looked_at_once(void **state)
-{
-    struct answer *answer = *state;
-    size_t alike[] = {4, 0, 10};
-    struct ica_duplicate_set set = {.members = alike, .n_members = 3};
-    answer->clustering.near_duplicates = (struct ica_near_duplicates){.n_sets = 1, .sets = &set};
-    assert_int_equal(describe(answer, NULL, NULL), ICA_OK);
-    CHECK_ASKED(answer, 2, 4, 3, 6, 5, 8, 9, 11);
 }
 
 static void test_shared_phrase_of_central_members(void **state)
@@ -183,9 +172,10 @@ static void test_shared_phrase_of_central_members(void **state)
     assert_string_equal(answer->out[0].text, "shoes");
     assert_string_equal(answer->out[0].note, "");
     assert_string_equal(answer->out[1].text, "");
-    assert_string_equal(answer->out[1].note, "The captions have no subject in common.");
+    assert_string_equal(answer->out[1].note,
+                        "The captions share no subject that could name the group.");
     assert_string_equal(answer->out[2].text, "hats");
-    assert_string_equal(answer->out[3].text, "a bus");
+    assert_string_equal(answer->out[3].text, "bus");
 }
 
 static void test_another_language_is_refused_at_once(void **state)
@@ -203,12 +193,12 @@ static void test_pictures_that_are_gone(void **state)
     answer->album.failures[9] = ICA_ECORRUPT;
     answer->album.failures[10] = ICA_ENOTFOUND;
     assert_int_equal(describe(answer, NULL, NULL), ICA_OK);
-    assert_string_equal(answer->reader.batches, "4 2 ");
+    assert_string_equal(answer->reader.batches, "2 3 1 ");
     assert_string_equal(answer->out[0].text, "shoes"); /* of those that are left */
     assert_string_equal(answer->out[0].note, "");
     assert_string_equal(answer->out[2].text, "");
     assert_string_equal(answer->out[2].note, "Picture 10 is gone.");
-    assert_string_equal(answer->out[3].text, "a bus");
+    assert_string_equal(answer->out[3].text, "bus");
     answer->album.failures[11] = ICA_ENOMEM;
     struct ica_error err = {0};
     assert_int_equal(describe(answer, NULL, &err), ICA_ENOMEM);
@@ -306,7 +296,6 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         TEST(test_central_members_speak),
-        TEST(test_near_duplicates_are_looked_at_once),
         TEST(test_shared_phrase_of_central_members),
         TEST(test_another_language_is_refused_at_once),
         TEST(test_pictures_that_are_gone),

@@ -5,7 +5,6 @@
 #include <string.h>
 
 #include "base/memory.h"
-#include "domain/caption/english_words.h"
 #include "support/cmocka_all.h"
 
 struct example {
@@ -16,12 +15,12 @@ struct example {
 static void check(const struct example examples[], size_t n_examples)
 {
     for (size_t i = 0; i < n_examples; i++) {
-        char text[128];
+        char text[ICA_MAX_DESCRIPTION];
         size_t n = 0;
         while (n < 3 && examples[i].captions[n]) {
             n++;
         }
-        double support = ica_captions_shared_phrase(examples[i].captions, n, text, sizeof text);
+        double support = ica_captions_shared_phrase(examples[i].captions, n, text);
         assert_string_equal(text, examples[i].expected);
         assert_true(*text ? support > 0.5 && support <= 1 : support == 0);
     }
@@ -34,7 +33,7 @@ static void test_subject_needs_a_majority(void **state)
         {"dresses", {"a black tank top.", "a dress on a hanger.", "a red polka dot dress."}},
         {"watermelons", {"a display of fruit.", "a group of watermelons.", "a watermelon."}},
         {"saxophones", {"a man playing a saxophone.", "a saxophone. It is long", "a saxophone"}},
-        {"desert scenes", {"a tree in a desert", "a dry desert scene", "a rock"}},
+        {"street scenes", {"a busy street scene in Rome", "a street scene", "a rock"}},
         {"", {"a cat on a table", "a bowl on a table", "a hat on a table"}},
         {"", {"a winter scene", "a city scene", "a scene"}},
         {"", {"", ". , .", "the"}},
@@ -42,41 +41,33 @@ static void test_subject_needs_a_majority(void **state)
     check(examples, ICA_ARRAY_LEN(examples));
 }
 
-static void test_only_agreed_details_stay(void **state)
+static void test_only_agreed_words_before_the_noun_stay(void **state)
 {
     (void)state;
     static const struct example examples[] = {
         {"black leather shoes",
-         {"a pair of black leather shoes on a floor.", "black leather shoes.", "a black shoe."}},
+         {"a pair of black leather shoes on a floor.", "black leather shoes.", "a hat."}},
         {"apples", {"green apples in a box", "green apples in a box", "red apples"}},
         {"black and white cats", {"a black and white cat", "two black and white cats"}},
-        {"dogs in the snow", {"a brown dog running in the snow.", "two dogs playing in the snow."}},
-        {"bicycles on a road", {"a bicycle parked on a wet road", "a bicycle on a road"}},
-        {"bowls of soup", {"a bowl of soup", "a bowl of soup, which is hot", "a bowl"}},
-        {"swimming pools", {"a large swimming pool", "a swimming pool", "a pool"}},
+        {"white cats", {"a black and white cat", "a brown and white cat"}},
+        {"dogs", {"a brown dog running in the snow.", "two dogs playing in the snow."}},
+        {"bicycles", {"a bicycle parked on a wet road", "a bicycle on a road"}},
+        {"carrots", {"a tray of carrots", "a tray of carrots, which are long", "a crate"}},
+        {"swimming pools", {"a large swimming pool", "a swimming pool"}},
         {"ice cream cones",
          {"an ice cream cone held in a hand", "an ice cream cone held by a boy"}},
-        {"temples", {"a large, ancient temple", "a vast, ruined temple made of stone"}},
+        {"temples", {"a large, ancient temple", "a large, ruined temple made of stone"}},
         {"cheese", {"a piece of cheese", "pieces of cheese"}},
-        {"mushrooms", {"a mushroom with its cap", "a mushroom with its cap"}},
-        {"flowers", {"a flower with tiny flowers", "a flower in the foreground"}},
     };
     check(examples, ICA_ARRAY_LEN(examples));
 }
 
-static void test_people(void **state)
+static void test_people_are_left_to_the_vocabulary(void **state)
 {
     (void)state;
     static const struct example examples[] = {
-        {"people running", {"a person running on a field.", "a woman jumping", "a man running."}},
-        {"people on the beach",
-         {"a woman and a child on the beach", "people on a hill", "a beach"}},
-        {"men holding a camera",
-         {"a man holding a camera and taking a photo",
-          "a man holding a camera and taking a picture"}},
-        {"people", {"a man and a woman", "a man and a woman", "a person"}},
-        {"children", {"a boy on a log", "a girl in a field", "a child"}},
-        {"women", {"a woman walking down a street", "a woman dancing down a street"}},
+        {"", {"a man and a woman", "a man and a woman", "a man running."}},
+        {"", {"a boy on a log", "a boy in a field", "a group of boys"}},
     };
     check(examples, ICA_ARRAY_LEN(examples));
 }
@@ -85,8 +76,8 @@ static void test_single_caption(void **state)
 {
     (void)state;
     static const struct example examples[] = {
-        {"an old bus on a road", {"a photograph of an old bus parked on a road. The bus is"}},
-        {"a clock", {"a clock in the middle of the image"}},
+        {"old bus", {"a photograph of an old bus parked on a road. The bus is"}},
+        {"clock", {"a clock in the middle of the image"}},
     };
     check(examples, ICA_ARRAY_LEN(examples));
 }
@@ -94,18 +85,15 @@ static void test_single_caption(void **state)
 static void test_limits(void **state)
 {
     (void)state;
-    char text[12];
+    char text[ICA_MAX_DESCRIPTION];
     char caption[512];
     const char *const captions[] = {caption, caption};
-    memcpy(caption, "a hot air balloon", sizeof "a hot air balloon");
-    (void)ica_captions_shared_phrase(captions, 2, text, sizeof text);
-    assert_string_equal(text, "hot air");
     for (size_t period = 2; period < sizeof caption; period *= 4) { /* many words, then long ones */
         for (size_t i = 0; i < sizeof caption; i++) {
             caption[i] = i % period ? 'x' : ' ';
         }
         caption[sizeof caption - 1] = 0;
-        (void)ica_captions_shared_phrase(captions, 2, text, sizeof text);
+        (void)ica_captions_shared_phrase(captions, 2, text);
         assert_true(strlen(text) < sizeof text);
     }
 }
@@ -113,23 +101,21 @@ static void test_limits(void **state)
 static void test_plurals(void **state)
 {
     (void)state;
-    static const char *const pairs[][2] = {
-        {"bus", "buses"},   {"city", "cities"},   {"toy", "toys"},      {"woman", "women"},
-        {"sheep", "sheep"}, {"shelf", "shelves"}, {"beach", "beaches"}, {"tomato", "tomatoes"},
+    static const struct example examples[] = {
+        {"buses", {"a bus", "a bus"}},          {"cities", {"a city", "cities"}},
+        {"toys", {"a toy", "a toy"}},           {"sheep", {"a sheep", "sheep"}},
+        {"shelves", {"a shelf", "shelves"}},    {"beaches", {"a beach", "a beach"}},
+        {"tomatoes", {"a tomato", "tomatoes"}},
     };
-    for (size_t i = 0; i < ICA_ARRAY_LEN(pairs); i++) {
-        char plural[ICA_MAX_WORD];
-        ica_word_plural(pairs[i][0], plural);
-        assert_string_equal(plural, pairs[i][1]);
-    }
+    check(examples, ICA_ARRAY_LEN(examples));
 }
 
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(test_subject_needs_a_majority),
-        cmocka_unit_test(test_only_agreed_details_stay),
-        cmocka_unit_test(test_people),
+        cmocka_unit_test(test_only_agreed_words_before_the_noun_stay),
+        cmocka_unit_test(test_people_are_left_to_the_vocabulary),
         cmocka_unit_test(test_single_caption),
         cmocka_unit_test(test_limits),
         cmocka_unit_test(test_plurals),

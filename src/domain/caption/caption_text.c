@@ -7,6 +7,7 @@
 #include <string.h>
 #include <utf8proc.h>
 
+#include "base/memory.h"
 #include "base/text.h"
 
 /* What is looked at of one line; the rest of a longer one could not be shown anyway. */
@@ -129,8 +130,6 @@ static const char *const wrappings[] = {
 static const char *const only_before[] = {"-", "+", "\xE2\x80\x93", "\xE2\x80\x94"};
 static const char *const only_after[] = {".", ",", ";", "\xE3\x80\x82", "\xE2\x80\xA6"};
 
-#define COUNT(array) (sizeof(array) / sizeof *(array))
-
 /* How many bytes of one of `marks` the part begins with, or ends with. */
 static size_t match(struct part part, const char *const *marks, size_t n, bool at_end)
 {
@@ -173,15 +172,15 @@ static struct part unwrap(struct part part)
 {
     size_t cut;
     do {
-        cut = match(part, wrappings, COUNT(wrappings), false);
-        cut = cut ? cut : match(part, only_before, COUNT(only_before), false);
+        cut = match(part, wrappings, ICA_ARRAY_LEN(wrappings), false);
+        cut = cut ? cut : match(part, only_before, ICA_ARRAY_LEN(only_before), false);
         cut = cut ? cut : list_number(part);
         part.bytes += cut;
         part.size -= cut;
     } while (cut);
     do {
-        cut = closes_quotation(part) ? 0 : match(part, wrappings, COUNT(wrappings), true);
-        cut = cut ? cut : match(part, only_after, COUNT(only_after), true);
+        cut = closes_quotation(part) ? 0 : match(part, wrappings, ICA_ARRAY_LEN(wrappings), true);
+        cut = cut ? cut : match(part, only_after, ICA_ARRAY_LEN(only_after), true);
         part.size -= cut;
     } while (cut);
     return part;

@@ -22,10 +22,10 @@ void ica_caption_text_clean(const char *said, size_t size, char out[ICA_MAX_DESC
 #define ICA_MAX_SHARED_CAPTIONS 8
 
 /* Write the subject that most of the `n` captions (1 to ICA_MAX_SHARED_CAPTIONS, the most typical
- * first) name, in the plural and with the details they agree on: "a brown dog running in the snow"
- * and "two dogs playing in the snow" give "dogs in the snow". A single caption gives its first noun
- * phrase, in the singular. At most `size` - 1 bytes of whole words. Returns the fraction of
- * captions that name the subject; 0, with an empty text, if there is no such subject. */
-double ica_captions_shared_phrase(const char *const captions[], size_t n, char *text, size_t size);
+ * first) name, in the plural unless there is only one: "a brown dog running in the snow" and "two
+ * dogs playing" give "dogs". Returns the fraction of captions that name it; 0, with an empty text,
+ * if there is no such subject. */
+double ica_captions_shared_phrase(const char *const texts[], size_t n,
+                                  char out[ICA_MAX_DESCRIPTION]);
 
 #endif
