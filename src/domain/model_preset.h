@@ -12,7 +12,6 @@
 
 struct ica_model_preset {
     const char *name;
-    const char *title;    /* which models it is for */
     struct ica_crop crop; /* at the size the family is trained with */
     float mean[3];        /* as struct ica_model_input: RGB, samples of 0 to 255 */
     float scale[3];

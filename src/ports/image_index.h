@@ -118,7 +118,6 @@ struct ica_image_index_ops {
 
 struct ica_image_index {
     const struct ica_image_index_ops *ops;
-    const char *path;  /* the index's location, for messages */
     bool is_read_only; /* constant after open */
 };
 

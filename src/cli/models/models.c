@@ -62,7 +62,7 @@ enum ica_status ica_command_models(struct ica_program *program, const struct ica
         return ica_error_set(err, ICA_EINVALID, "Usage: image-cluster-ai models %s%s", name,
                              verb->usage);
     }
-    struct ica_models_command command = {.program = program, .settings = settings};
+    struct ica_models_command command = {.settings = settings};
     enum ica_status status = ica_format_check(settings, name, verb->formats, err);
     if (!status) {
         status = program->open_models(program, settings, verb->needs_engine, &command.models, err);

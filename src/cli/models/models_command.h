@@ -7,7 +7,6 @@
 
 /* All pointers are borrowed from the program. */
 struct ica_models_command {
-    struct ica_program *program;
     const struct ica_settings *settings;
     struct ica_models models;
     char default_name[ICA_MAX_MODEL_NAME]; /* the model used without --model */

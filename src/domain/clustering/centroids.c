@@ -40,7 +40,6 @@ enum ica_status ica_centroids_init(struct ica_centroids *centroids,
 {
     *centroids = (struct ica_centroids){
         .rows = rows,
-        .n_clusters = n_clusters,
         .sums = ica_array_new(n_clusters, rows->dim * sizeof *centroids->sums),
         .sizes = ica_array_new(n_clusters, sizeof *centroids->sizes),
         .zero_sizes = ica_array_new(n_clusters, sizeof *centroids->zero_sizes),

@@ -14,7 +14,6 @@
 
 struct ica_centroids {
     const struct ica_cosine_distance *rows; /* borrowed */
-    size_t n_clusters;
     double *sums;       /* owned, n_clusters x dim: sums of the members' unit vectors */
     size_t *sizes;      /* owned, n_clusters: members */
     size_t *zero_sizes; /* owned, n_clusters: members that are all zero and so add nothing */

@@ -136,7 +136,6 @@ enum ica_status ica_row_blocks_init(struct ica_row_blocks *blocks, const struct 
     size_t n = sketch->n;
     size_t most = n / (ICA_ROW_BLOCK / 2) + 1; /* halving leaves half a block at least */
     *blocks = (struct ica_row_blocks){
-        .n = n,
         .points = ica_array_new(n, sizeof *blocks->points),
         .begins = ica_array_new(most + 1, sizeof *blocks->begins),
         .offsets = ica_array_new(most, sizeof *blocks->offsets),

@@ -21,8 +21,7 @@ struct ica_row_box {
 
 /* Starts all zero. */
 struct ica_row_blocks {
-    size_t n;
-    size_t *points;  /* owned, n: sketch indices, block after block */
+    size_t *points;  /* owned: all sketch indices, block after block */
     size_t n_blocks; /* similar blocks are adjacent */
     size_t *begins;  /* owned, n_blocks + 1: offsets into `points` */
     size_t *offsets; /* owned, per block: offset into `values` */

@@ -422,7 +422,6 @@ enum ica_status ica_sqlite_index_open(struct ica_image_index **out, const char *
         return ica_error_set(err, status, "%s", reason.text);
     }
     ica_locked_file_add(&index->locked, copy);
-    index->base.path = copy;
     index->base.is_read_only = index->database.is_read_only;
     /* What every command begins with: damage that it would find is handled here. */
     (void)!list(&index->base, NULL, NULL, NULL, NULL);
