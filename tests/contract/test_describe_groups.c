@@ -219,17 +219,17 @@ static void test_equal_texts_are_told_apart(void **state)
 {
     struct answer *answer = *state;
     begin_cluster(answer);
-    add(answer, 4, PUG, 0.9F, ICA_COLOUR_BLACK); /* dogs, mostly pugs */
+    add(answer, 4, PUG, 0.9F, ICA_COLOUR_BLACK);
     add(answer, 4, CORGI, 0.9F, ICA_COLOUR_BLACK);
     begin_cluster(answer);
-    add(answer, 4, POODLE, 0.9F, ICA_COLOUR_BLACK);
+    add(answer, 4, PUG, 0.9F, ICA_COLOUR_BLACK);
     add(answer, 4, CORGI, 0.9F, ICA_COLOUR_BLACK);
     begin_cluster(answer);
     add(answer, 5, COAT, 0.9F, ICA_COLOUR_BLUE);
     begin_cluster(answer);
     add(answer, 5, COAT, 0.9F, ICA_COLOUR_BLUE);
-    expect_texts(answer, (const char *const[]){"dogs", "dogs (2)", "blue trench coats",
-                                               "blue trench coats (2)"});
+    expect_texts(answer, (const char *const[]){"corgis and pugs", "corgis and pugs (2)",
+                                               "blue trench coats", "blue trench coats (2)"});
 }
 
 /* Adjectives follow the noun and agree with it. */
@@ -332,10 +332,10 @@ static void test_cancellation(void **state)
     add(answer, 5, PUG, 0.9F, ICA_COLOUR_RED);
     begin_cluster(answer);
     add(answer, 5, PUG, 0.9F, ICA_COLOUR_RED);
-    for (size_t looks = 0; looks < 2; looks++) {
+    for (size_t looks = 0; looks < 3; looks++) {
         struct test_countdown countdown = {ICA_STAGE_DESCRIBING, looks};
         struct ica_monitor monitor = {.step = test_count_down, .context = &countdown};
-        assert_int_equal(describe(answer, &monitor), looks < 1 ? ICA_ECANCELLED : ICA_OK);
+        assert_int_equal(describe(answer, &monitor), looks < 2 ? ICA_ECANCELLED : ICA_OK);
     }
 }
 

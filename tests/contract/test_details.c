@@ -83,7 +83,7 @@ static const struct ica_detail *find_detail(const char *singular, const char *pa
 /* A phrase that is no detail of fruit is taken for the bare noun. */
 static const float *embedding_of(const char *phrase)
 {
-    char pattern[ICA_MAX_PATTERN];
+    char pattern[ICA_MAX_NAME];
     (void)snprintf(pattern, sizeof pattern, "%.*s_", (int)(strlen(phrase) - strlen("fruit")),
                    phrase);
     const struct ica_detail *detail = find_detail("fruit", pattern);
@@ -173,7 +173,7 @@ static void test_the_phrases_are_bounded_and_encoded_once(void **state)
     for (size_t c = 0; c < MAX_CLUSTERS; c++) {
         const char *pattern =
             (c % 2 ? ripeness : preparation)->details[c / 2 % 9].patterns[ICA_LANGUAGE_EN];
-        char phrase[ICA_MAX_PATTERN];
+        char phrase[ICA_MAX_NAME];
         (void)snprintf(phrase, sizeof phrase, "%.*sfruit", (int)strlen(pattern) - 1, pattern);
         add(phrase);
     }

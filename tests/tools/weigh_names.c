@@ -92,12 +92,12 @@ static struct ica_clustering read_groups(void)
 {
     enum { MAX_GROUPS = 10000 };
     static struct ica_cluster groups[MAX_GROUPS];
-    static size_t rows[MAX_GROUPS][ICA_MAX_TESTED_MEMBERS];
+    static size_t rows[MAX_GROUPS][ICA_SAMPLE_SIZE];
     char line[512];
     size_t n = 0;
     for (; n < MAX_GROUPS && fgets(line, sizeof line, stdin); n++) {
         groups[n].members = rows[n];
-        for (char *at = line; *at != '\n' && groups[n].n_members < ICA_MAX_TESTED_MEMBERS;) {
+        for (char *at = line; *at != '\n' && groups[n].n_members < ICA_SAMPLE_SIZE;) {
             rows[n][groups[n].n_members++] = strtoul(at, &at, 10);
         }
     }

@@ -35,7 +35,7 @@ static void test_lines_become_phrases(void **state)
 static void test_bad_lines_are_named(void **state)
 {
     (void)state;
-    char longest[ICA_MAX_PHRASE_BYTES + 2];
+    char longest[ICA_MAX_NAME + 1];
     memset(longest, 'x', sizeof longest - 1);
     longest[sizeof longest - 1] = 0;
     const char *const bad[] = {"ok\nnot \xff text", longest, "", "# nothing\n"};

@@ -103,7 +103,7 @@ static void test_trips_are_named_after_their_places(void **state)
 {
     (void)state;
     struct roll roll = {0};
-    (void)snprintf(begin_event(&roll)->subject, ICA_MAX_SUBJECT, "trams");
+    (void)snprintf(begin_event(&roll)->subject, ICA_MAX_NAME, "trams");
     (void)shoot(&roll, (struct ica_date){2025, 7, 12}, 7, berlin);
     stay(&roll, (struct ica_date){2025, 7, 12}, 5, lisbon);
     assert_string_equal(title_in(&roll, ICA_LANGUAGE_EN), "Lisbon, 12-16 July 2025");
@@ -162,7 +162,7 @@ static void test_at_home_the_content_leads(void **state)
     assert_string_equal(title_in(&roll, ICA_LANGUAGE_PT), "Árvores, 9 de fevereiro de 2025");
     day->occasion = guess("Birthday", 0.5);
     assert_string_equal(title_in(&roll, ICA_LANGUAGE_EN), "Birthday, 9 February 2025");
-    (void)snprintf(begin_event(&roll)->subject, ICA_MAX_SUBJECT, "palaces");
+    (void)snprintf(begin_event(&roll)->subject, ICA_MAX_NAME, "palaces");
     stay(&roll, (struct ica_date){2025, 2, 16}, 1, potsdam);
     assert_string_equal(title_in(&roll, ICA_LANGUAGE_EN), "Potsdam, 16 February 2025");
 }
@@ -171,7 +171,7 @@ static void test_everyday_photos_do_not_look_like_a_trip(void **state)
 {
     (void)state;
     struct roll roll = {0};
-    (void)snprintf(begin_event(&roll)->subject, ICA_MAX_SUBJECT, "rooms");
+    (void)snprintf(begin_event(&roll)->subject, ICA_MAX_NAME, "rooms");
     stay(&roll, (struct ica_date){2025, 4, 8}, 7, berlin);
     assert_string_equal(title_in(&roll, ICA_LANGUAGE_EN), "Everyday photos, 8-14 April 2025");
     (void)shoot(&roll, (struct ica_date){2025, 4, 20}, 12, berlin);

@@ -14,7 +14,7 @@
 #include "base/scratch.h"
 #include "domain/vectors/dot.h"
 
-#define MAX_PROMPTED (sizeof ICA_DEFAULT_PROMPT + ICA_MAX_PHRASE_BYTES)
+#define MAX_PROMPTED (sizeof ICA_DEFAULT_PROMPT + ICA_MAX_NAME)
 
 #define TEXTS_PER_WORKER 8 /* between two looks at the monitor */
 

@@ -38,7 +38,7 @@ static enum ica_status split_list(const char *list, struct ica_scratch *scratch,
     const struct ica_class_style style = ica_class_style_of(list);
     for (size_t at = 0, length; (length = ica_option_list_next(list, &at)); at += length) {
         const char *name = list + at;
-        size_t size = ica_class_name(style, &name, length, ICA_MAX_PHRASE_BYTES);
+        size_t size = ica_class_name(style, &name, length, ICA_MAX_NAME - 1);
         for (size_t i = 0; i < size; i++) {
             copy[at + i] = (char)((unsigned char)name[i] < ' ' ? ' ' : name[i]);
         }

@@ -20,8 +20,7 @@ static void write_candidate(const struct ica_naming_input *input,
                             size_t size)
 {
     if (candidate->phrase) {
-        (void)snprintf(text, size, "%.*s", (int)ica_text_cut(candidate->phrase, size - 1),
-                       candidate->phrase);
+        ica_text_store(text, size, candidate->phrase);
         return;
     }
     const struct ica_draft bare = {candidate->name, candidate->second, ICA_NO_COLOUR,

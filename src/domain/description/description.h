@@ -10,9 +10,9 @@
 #include "domain/events/occasions.h"
 
 #define ICA_MAX_DESCRIPTION 320 /* bytes with the final 0 */
+#define ICA_MAX_NAME        64  /* the same for one name or phrase, such as a user gives */
 #define ICA_MAX_EVIDENCE    5
 #define ICA_MAX_NOTE        200
-#define ICA_MAX_SUBJECT     64
 #define ICA_MAX_THEME       128 /* bytes with the final 0 */
 
 #define ICA_MAX_LABEL_KEY 144
@@ -21,8 +21,8 @@
 #define ICA_MAX_SUGGESTION  96 /* bytes with the final 0 */
 
 struct ica_evidence {
-    char concept[64]; /* in the singular: "running shoe" */
-    double weight;    /* support in the cluster, [0, 1] */
+    char concept[ICA_MAX_NAME]; /* in the singular: "running shoe" */
+    double weight;              /* support in the cluster, [0, 1] */
 };
 
 /* What a describer (ports/describer.h) proposes for one cluster. */
@@ -48,7 +48,7 @@ struct ica_description {
     char suggestions[ICA_MAX_SUGGESTIONS][ICA_MAX_SUGGESTION]; /* the next best names, then "" */
     /* For the title of an event; only filled where the features have captures. The subject is empty
      * unless it is specific: "dogs in the snow", not "people". */
-    char subject[ICA_MAX_SUBJECT];
+    char subject[ICA_MAX_NAME];
     struct ica_occasion_guess occasion;
     /* Why the requested describer did not write this text, as a full sentence; "" if it did. */
     char note[ICA_MAX_NOTE];

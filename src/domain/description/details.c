@@ -9,15 +9,15 @@
 
 #include "base/top_k.h"
 #include "base/word_list.h"
+#include "domain/description/thresholds.h"
 #include "domain/stages.h"
 
-#define N_DETAILS   5
-#define PER_FACET   2
-#define N_DEPICTED  (ICA_MAX_JUDGED_PHRASES - N_DETAILS)
-#define MIN_PROMISE 0.25 /* a detail is encoded if it has this share of the chance that it needs   \
-                          */
-/* How much of the neighbours is subtracted from a group, to find what its pictures are of. */
-#define NEIGHBOUR_WEIGHT 0.7
+#define N_DETAILS  5
+#define PER_FACET  2
+#define N_DEPICTED (ICA_MAX_JUDGED_PHRASES - N_DETAILS)
+#define MIN_PROMISE                                                                                \
+    0.25 /* a detail is encoded if it has this share of the chance that it needs                   \
+          */
 /* A phrase takes about half the time of an image. Like the number of groups, the budget of phrases
  * grows with the root of the number of images. */
 #define PHRASES_PER_ROOT 3.4
@@ -129,7 +129,7 @@ static void propose_depicted(const struct ica_group_view *view, const struct ica
             const float *neighbours = view->has_namesakes ? view->others : tree->typical_photo;
             one.draft.depicted = i;
             one.worth = ica_phrase_logit(view, view->mean, name->embedding) -
-                        NEIGHBOUR_WEIGHT * ica_phrase_logit(view, neighbours, name->embedding);
+                        ICA_BACKGROUND_WEIGHT * ica_phrase_logit(view, neighbours, name->embedding);
             ica_top_k_offer(top, &one);
         }
     }

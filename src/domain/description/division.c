@@ -33,9 +33,7 @@ static void append(char *text, size_t size, const char *separator, const char *w
     if (used > 0 && *words && used + strlen(separator) < size) {
         used += (size_t)snprintf(text + used, size - used, "%s", separator);
     }
-    size_t n = ica_text_cut(words, size - used - 1);
-    memcpy(text + used, words, n);
-    text[used + n] = '\0';
+    ica_text_store(text + used, size - used, words);
 }
 
 /* `colour` may be "". */

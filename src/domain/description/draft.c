@@ -57,7 +57,7 @@ static void put_word(const struct writer *self, char text[ICA_MAX_DESCRIPTION], 
 
 static void add_detail(struct writer *self, const struct ica_detail *detail)
 {
-    char pattern[ICA_MAX_PATTERN];
+    char pattern[ICA_MAX_NAME];
     char text[ICA_MAX_DESCRIPTION] = "";
     memcpy(pattern, detail->patterns[self->language], sizeof pattern);
     for (char *rest = pattern; rest;) {
@@ -137,5 +137,5 @@ void ica_draft_write(const struct ica_name_tree *tree, enum ica_language languag
     if (draft.second != ICA_NO_NAME) {
         put_name(&self, whole, draft.second, true);
     }
-    (void)snprintf(text, size, "%.*s", (int)ica_text_cut(whole, size - 1), whole);
+    ica_text_store(text, size, whole);
 }

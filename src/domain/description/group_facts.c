@@ -8,6 +8,7 @@
 
 #include "base/memory.h"
 #include "base/text.h"
+#include "domain/description/thresholds.h"
 #include "domain/events/albums.h"
 #include "domain/events/calendar.h"
 #include "domain/events/period.h"
@@ -15,26 +16,25 @@
 #include "domain/places/gazetteer.h"
 #include "domain/result.h"
 
-#define MAX_SAMPLE      20
-#define MIN_SHARE       0.75 /* the share of the members that a fact must be true of */
-#define MAX_PERIOD_DAYS 14   /* an occasion or a trip */
+#define MAX_PERIOD_DAYS 14 /* an occasion or a trip */
 
 /* Fill `rows` with an even sample of the images outside cluster `c`, and return their number. */
 static size_t sample_others(const struct ica_clustering *clustering, size_t c,
-                            size_t rows[MAX_SAMPLE])
+                            size_t rows[ICA_SAMPLE_SIZE])
 {
     size_t n_others = clustering->n_clusters - 1;
-    for (size_t i = 0; i < MAX_SAMPLE && n_others > 0; i++) {
-        size_t k = i * n_others / MAX_SAMPLE;
+    for (size_t i = 0; i < ICA_SAMPLE_SIZE && n_others > 0; i++) {
+        size_t k = i * n_others / ICA_SAMPLE_SIZE;
         const struct ica_cluster *other = &clustering->clusters[k + (k >= c)];
-        rows[i] = other->members[i * n_others % MAX_SAMPLE * other->n_members / MAX_SAMPLE];
+        rows[i] =
+            other->members[i * n_others % ICA_SAMPLE_SIZE * other->n_members / ICA_SAMPLE_SIZE];
     }
-    return n_others > 0 ? MAX_SAMPLE : 0;
+    return n_others > 0 ? ICA_SAMPLE_SIZE : 0;
 }
 
 static bool are_few(size_t part, size_t n)
 {
-    return n > 0 && (double)(n - part) >= MIN_SHARE * (double)n;
+    return n > 0 && (double)(n - part) >= ICA_NEARLY_ALL * (double)n;
 }
 
 static void append(char text[ICA_MAX_DESCRIPTION], const char *fact)
@@ -121,10 +121,10 @@ static void find_shared_words(const struct ica_result_image images[],
                               char out[ICA_MAX_ALBUM_TITLE])
 {
     const struct ica_cluster *cluster = &clustering->clusters[c];
-    struct phrases members[MAX_SAMPLE];
-    struct phrases others[MAX_SAMPLE];
-    size_t n = ica_size_min(cluster->n_members, MAX_SAMPLE);
-    size_t rows[MAX_SAMPLE];
+    struct phrases members[ICA_SAMPLE_SIZE];
+    struct phrases others[ICA_SAMPLE_SIZE];
+    size_t n = ica_size_min(cluster->n_members, ICA_SAMPLE_SIZE);
+    size_t rows[ICA_SAMPLE_SIZE];
     size_t n_others = sample_others(clustering, c, rows);
     for (size_t i = 0; i < n; i++) {
         read_phrases(&images[cluster->members[i * cluster->n_members / n]], &members[i]);
@@ -136,7 +136,7 @@ static void find_shared_words(const struct ica_result_image images[],
     for (size_t i = 0; i < n && !*out; i++) {
         for (size_t k = 0; k < members[i].n && !*out; k++) {
             const char *phrase = members[i].items[k];
-            if ((double)count_with_phrase(members, n, phrase) >= MIN_SHARE * (double)n &&
+            if ((double)count_with_phrase(members, n, phrase) >= ICA_NEARLY_ALL * (double)n &&
                 are_few(count_with_phrase(others, n_others, phrase), n_others)) {
                 memcpy(out, phrase, strlen(phrase) + 1);
             }
@@ -150,7 +150,7 @@ static void append_town(const struct ica_naming_input *input, size_t c,
                         char text[ICA_MAX_DESCRIPTION])
 {
     const struct ica_cluster *cluster = &input->clustering->clusters[c];
-    size_t n = ica_size_min(cluster->n_members, MAX_SAMPLE);
+    size_t n = ica_size_min(cluster->n_members, ICA_SAMPLE_SIZE);
     struct ica_place town = {0};
     size_t n_in_town = 0;
     for (size_t i = 0; i < n; i++) {
@@ -164,7 +164,7 @@ static void append_town(const struct ica_naming_input *input, size_t c,
             n_in_town += town.id && location.town.id == town.id;
         }
     }
-    if (town.id && (double)n_in_town >= MIN_SHARE * (double)n) {
+    if (town.id && (double)n_in_town >= ICA_NEARLY_ALL * (double)n) {
         append(text, town.name);
     }
 }
@@ -172,7 +172,7 @@ static void append_town(const struct ica_naming_input *input, size_t c,
 static bool is_own_period(const struct ica_naming_input *input, size_t c,
                           const struct ica_period *period)
 {
-    size_t rows[MAX_SAMPLE];
+    size_t rows[ICA_SAMPLE_SIZE];
     size_t n = sample_others(input->clustering, c, rows);
     size_t n_within = 0;
     for (size_t i = 0; i < n; i++) {
@@ -194,7 +194,7 @@ static void append_dates(const struct ica_naming_input *input, size_t c,
         const struct ica_capture *capture = &input->scored.captures[cluster->members[m]];
         n_dated += ica_capture_is_dated(capture) && capture->camera != 0;
     }
-    if ((double)n_dated >= MIN_SHARE * (double)cluster->n_members &&
+    if ((double)n_dated >= ICA_NEARLY_ALL * (double)cluster->n_members &&
         ica_period_find(input->scored.captures, cluster->members, cluster->n_members, &period) &&
         ica_period_days(&period) <= MAX_PERIOD_DAYS && is_own_period(input, c, &period)) {
         char dates[ICA_PERIOD_TEXT_SIZE];

@@ -9,12 +9,12 @@
 
 #include "base/log.h"
 #include "base/text.h"
+#include "domain/description/thresholds.h"
 #include "domain/vectors/dot.h"
 
 /* A group that has a name of its own loses less by silence than a namesake does. */
 #define MIN_CHANCE      0.7
 #define MIN_LONE_CHANCE 0.85
-#define MIN_CONTRAST    1.0 /* in logits */
 #define CHANCE_CONTRAST 2.0
 
 enum {
@@ -94,7 +94,7 @@ void ica_phrase_decide(const struct ica_group_view *view, struct ica_phrase_fit 
     }
     fit->share = (double)n_better / (double)view->n_members;
     bool is_telling =
-        !view->has_namesakes || fit->contrast >= MIN_CONTRAST || (facet && facet->is_always_said);
+        !view->has_namesakes || fit->contrast >= ICA_CLEAR_LEAD || (facet && facet->is_always_said);
     bool is_true = 2 * fit->share > 1 && fit->chance >= ica_phrase_min_chance(view) &&
                    (fit->is_encoded || !facet || !facet->is_state);
     double log_odds = log(fit->chance) - log1p(-fit->chance);
@@ -140,7 +140,7 @@ struct ica_phrase_judge ica_phrase_judge_new(struct ica_naming *naming, size_t m
         .naming = naming,
         .view = {.tree = tree,
                  .language = naming->input->language,
-                 .members = ica_scratch_matrix(scratch, ICA_MAX_TESTED_MEMBERS, dim),
+                 .members = ica_scratch_matrix(scratch, ICA_SAMPLE_SIZE, dim),
                  .mean = ica_scratch_array(scratch, dim, sizeof(float)),
                  .others = ica_scratch_array(scratch, dim, sizeof(float))},
         .vectors = ica_scratch_array(scratch, max_phrases, dim * sizeof(float)),
@@ -179,10 +179,9 @@ static enum ica_status encode(struct ica_phrase_judge *self, const char *const t
     size_t dim = self->view.tree->vocabulary->dim;
     size_t first = phrases->n;
     for (size_t i = 0; i < n; i++) {
-        size_t length = ica_text_cut(texts[i], ICA_MAX_PHRASE_BYTES);
+        size_t length = ica_text_cut(texts[i], ICA_MAX_NAME - 1);
         size_t row = 0;
-        while (row < phrases->n &&
-               strncmp(phrases->texts[row], texts[i], ICA_MAX_PHRASE_BYTES) != 0) {
+        while (row < phrases->n && strncmp(phrases->texts[row], texts[i], ICA_MAX_NAME - 1) != 0) {
             row++;
         }
         if (row == phrases->n && ica_phrases_add(phrases, texts[i], length, err)) {

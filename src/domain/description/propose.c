@@ -6,14 +6,13 @@
 
 #include "base/top_k.h"
 #include "domain/description/naming.h"
-
-#define NEARLY_ALL 0.8
+#include "domain/description/thresholds.h"
 
 /* ---- What the members show ---- */
 
 static bool is_nearly_all(size_t part, size_t n)
 {
-    return (double)part / (double)n >= NEARLY_ALL;
+    return (double)part / (double)n >= ICA_NEARLY_ALL;
 }
 
 /* The colour of nearly all members, or ICA_NO_COLOUR. */

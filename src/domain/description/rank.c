@@ -9,14 +9,12 @@
 
 #include "domain/description/naming.h"
 #include "domain/description/phrase_fit.h"
+#include "domain/description/thresholds.h"
 #include "domain/stages.h"
 #include "domain/themes/subjects.h"
 
-#define MONITOR_STEP          64
-#define MAX_SUBJECT_NAMES     200 /* narrower names: "dogs" are a subject, "people" are not */
-#define MAX_SUBJECTS          3
-#define MIN_COVERAGE          0.7 /* the share of a group that its subjects must cover */
-#define MIN_PREFERRED_SUPPORT 0.3
+#define MAX_SUBJECT_NAMES 200 /* narrower names: "dogs" are a subject, "people" are not */
+#define MAX_SUBJECTS      3
 
 struct ranker {
     const struct ica_naming *naming;
@@ -120,7 +118,7 @@ static bool take_subjects(struct ranker *self, size_t c)
         &self->subjects, (struct ica_rows){cluster->members, cluster->n_members},
         is_mixed ? MAX_SUBJECTS : 1, self->input->language, text.text);
     group->is_fixed =
-        text.score > (is_mixed && group->draft.name == ICA_NO_NAME ? 0 : MIN_COVERAGE);
+        text.score > (is_mixed && group->draft.name == ICA_NO_NAME ? 0 : ICA_NEARLY_ALL);
     if (group->is_fixed) {
         self->naming->out[c] = text;
     }
@@ -207,7 +205,7 @@ static enum ica_status rank_group(struct ranker *self, size_t c, struct ica_erro
     for (struct ica_candidate *other = best; other < best + group->n_candidates; other++) {
         /* The user's names need support only to beat the vocabulary's. */
         bool is_contested = other->proposer == ICA_PROPOSER_USER && n_names > 0;
-        other->is_true = !is_contested || other->support >= MIN_PREFERRED_SUPPORT;
+        other->is_true = !is_contested || other->support >= ICA_LIKELY_SUPPORT;
     }
     group->n_candidates += n_names;
     sort_candidates(group);
@@ -257,8 +255,7 @@ enum ica_status ica_naming_rank(struct ica_naming *self, struct ica_error *err)
     }
     enum ica_status status = ICA_OK;
     for (size_t c = 0; c < n && !status; c++) {
-        bool is_due = input->captions || c % MONITOR_STEP == 0;
-        status = is_due && !ica_monitor_step(self->monitor, ICA_STAGE_DESCRIBING, 0, n)
+        status = !ica_monitor_step(self->monitor, ICA_STAGE_DESCRIBING, 0, n)
                      ? ica_error_set(err, ICA_ECANCELLED, "Captioning was cancelled.")
                      : rank_group(&ranker, c, err);
     }

@@ -14,6 +14,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "domain/description/thresholds.h"
 #include "domain/themes/election.h"
 #include "domain/themes/subjects.h"
 #include "domain/vectors/dot.h"
@@ -24,17 +25,14 @@
 #define TIGHT_COSINE   0.62 /* a small group above it is a kind */
 #define HEAP_RATIO     0.4  /* the cohesion of an elected group, relative to that of the tree's */
 
-#define UNCLEAR_SHARE  0.6  /* with this share of its images outside kinds, a set is fully varied */
-#define LIKELY_SUPPORT 0.28 /* what a group needs to claim a subject */
-#define MIXED_VARIETY  0.5  /* a more varied set gets coarser groups by subjects, not by looks */
-#define COSINE_WEIGHT  5    /* relative to support */
-#define COMPANY        3
-#define SMALL_GROUP    7
+#define UNCLEAR_SHARE 0.6 /* with this share of its images outside kinds, a set is fully varied */
+#define MIXED_VARIETY 0.5 /* a more varied set gets coarser groups by subjects, not by looks */
+#define COSINE_WEIGHT 5   /* relative to support */
 
 /* What a stray needs to be with others. */
 static const struct {
-    double cosine, fit, support;
-} demands = {0.03, 0.5, 0.08};
+    double cosine, fit;
+} demands = {0.03, 0.5};
 
 struct group {
     struct ica_rows rows;
@@ -77,7 +75,7 @@ static double cosine_of(const struct sorter *self, const struct group *a, const 
 /* A tight group is a kind, even if it is too small to be clear. */
 static bool is_kind(const struct group *group)
 {
-    return group->is_clear || (group->rows.n <= SMALL_GROUP && group->cohesion >= TIGHT_COSINE);
+    return group->is_clear || (group->rows.n <= ICA_SMALL_GROUP && group->cohesion >= TIGHT_COSINE);
 }
 
 /* The more varied the set, the more cohesion a group needs to be left alone. */
@@ -104,7 +102,7 @@ static struct group measure(struct sorter *self, struct ica_rows rows)
         group.is_clear |= self->visual->is_clear[rows.items[i]];
     }
     group.cohesion = n > 1 && group.mean ? (n * cosine_of(self, &group, &group) - 1) / (n - 1) : 0;
-    group.is_stray = n < COMPANY && is_loose(self, &group);
+    group.is_stray = n < ICA_MIN_GROUP && is_loose(self, &group);
     return group;
 }
 
@@ -210,7 +208,7 @@ static bool is_better_named(const struct group *group, const struct outcome *out
     bool is_heap =
         group->rows.n > 1 && excess < HEAP_RATIO * n_named * (group->cohesion - outcome->chance);
     return !is_heap && (2 * n_named >= (double)group->rows.n ||
-                        (group->rows.n <= SMALL_GROUP && group->cohesion < LOOSE_COSINE));
+                        (group->rows.n <= ICA_SMALL_GROUP && group->cohesion < LOOSE_COSINE));
 }
 
 static void dissolve(const struct sorter *self, struct ica_rows rows, const int32_t names[])
@@ -257,7 +255,7 @@ static const struct group *find_host(const struct sorter *self, const struct gro
     double highest = 0;
     for (const struct group *host = self->groups; host < group && host->rows.n > 1; host++) {
         double support = host->is_host ? (double)self->subjects.support.of[host->subject] : 0;
-        if (support < demands.support) {
+        if (support < ICA_SOME_SUPPORT) {
             continue;
         }
         double fit = fit_of(support, cosine_of(self, group, host));
@@ -321,7 +319,7 @@ static size_t list_claims(struct sorter *self, struct pass pass, struct claim ou
     size_t n = 0;
     for (size_t g = 0; g < self->n_groups; g++) {
         struct group *group = &self->groups[g];
-        bool is_small = group->rows.n <= SMALL_GROUP && is_loose(self, group);
+        bool is_small = group->rows.n <= ICA_SMALL_GROUP && is_loose(self, group);
         if (!group->is_stray && !(pass.broadens && is_small)) {
             continue;
         }
@@ -330,7 +328,7 @@ static size_t list_claims(struct sorter *self, struct pass pass, struct claim ou
             uint16_t subject = subjects->support.names[i];
             const struct claim claim = {subjects->breadths[subject], subject,
                                         (double)support[subject], group};
-            bool is_true = claim.breadth > 0 && claim.support >= LIKELY_SUPPORT;
+            bool is_true = claim.breadth > 0 && claim.support >= ICA_LIKELY_SUPPORT;
             if (is_true && out) {
                 out[n] = claim;
             }
@@ -451,9 +449,9 @@ enum ica_status ica_broad_groups_find(struct ica_visual_groups *visual,
     }
     elect(&self);
     join(&self);
-    rise(&self, (struct pass){.quorum = COMPANY});
+    rise(&self, (struct pass){.quorum = ICA_MIN_GROUP});
     rise(&self, (struct pass){.quorum = 2});
-    rise(&self, (struct pass){.quorum = COMPANY, .broadens = true});
+    rise(&self, (struct pass){.quorum = ICA_MIN_GROUP, .broadens = true});
     join(&self);
     for (size_t row = 0; row < visual->all.n; row++) {
         put_with(&self, (struct ica_rows){&row, 1}, visual->originals[row]);

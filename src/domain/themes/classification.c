@@ -15,8 +15,10 @@
 #include <math.h>
 #include <string.h>
 
+#include "domain/clustering/auto/visual_groups.h"
 #include "domain/clustering/block_loop.h"
 #include "domain/clustering/canonical_order.h"
+#include "domain/description/thresholds.h"
 #include "domain/description/zero_shot/estimator.h"
 #include "domain/vectors/dot.h"
 
@@ -25,15 +27,12 @@
 #define TYPICAL_COSINE 0.3 /* a member's cosine to the mean of the others */
 #define MEMBER_PRIOR   0.8
 #define TYPICAL_LOGIT  (-4.0) /* an image's logit for the mean of all names */
-#define CENTRE_PRIOR   50 /* the centre of a small set is its subject, so it is shrunk to zero */
 /* A category's bar (the logit that an image needs to fit it) is BAR_SLOPE times the mean of its
- * N_BEST highest logits, less BAR_SLACK. */
-#define N_BEST          3
-#define BAR_SLOPE       0.4
-#define BAR_SLACK       0.5
-#define LOWEST_BAR      1.0
-#define SUPPORT_WEIGHT  6.0
-#define NEUTRAL_SUPPORT 0.06
+ * few highest logits, less BAR_SLACK. */
+#define BAR_SLOPE      0.4
+#define BAR_SLACK      0.5
+#define LOWEST_BAR     1.0
+#define SUPPORT_WEIGHT 6.0
 /* All bars follow the log of the share of other photos, between these shares. */
 #define OTHER_PRIOR  2.0
 #define FEW_OTHERS   0.05
@@ -41,11 +40,9 @@
 #define ALIKE_COSINE 0.85 /* an image looks like others from this cosine to their mean */
 /* Up to this logit, plus the log of the number of names, the best name matches only by chance. */
 #define CHANCE_LOGIT (-2.5)
-/* The weight of a colour's pixels. Estimated embeddings hardly know colours. */
-#define PIXEL_WEIGHT          1.0
+/* Estimated embeddings hardly know colours, so beside them the pixels weigh this much more. */
 #define ESTIMATE_PIXEL_WEIGHT 12.0
 #define NEUTRAL_SHARE         0.15 /* a colour with this share of the pixels neither gains nor loses */
-#define GARMENT_SHARE         0.3F /* few ordinary photos of people have this much evidence of clothing */
 #define BLOCK                 ICA_ESTIMATE_BLOCK
 
 /* `pull` is the weight of the cosine to the members. Images are close if their subjects are, which
@@ -115,7 +112,7 @@ static double logit_of(const struct job *job, size_t row, size_t index, const do
         return logit;
     }
     double share = job->input->images.colours[row].share[category->colour];
-    double weight = job->input->images.siglip[row] ? PIXEL_WEIGHT : ESTIMATE_PIXEL_WEIGHT;
+    double weight = job->input->images.siglip[row] ? 1 : ESTIMATE_PIXEL_WEIGHT;
     return logit + weight * (sqrt(share) - sqrt(NEUTRAL_SHARE));
 }
 
@@ -164,18 +161,18 @@ static void score_block(void *context, size_t first, size_t n, const float embed
 
 static double find_bar(const struct job *job, size_t category)
 {
-    double best[N_BEST] = {0};
+    double best[ICA_MIN_GROUP] = {0};
     for (size_t row = 0; row < job->n; row++) {
         double logit = job->logits[row * job->n_categories + category];
-        for (size_t k = 0; k < N_BEST && logit > best[N_BEST - 1]; k++) {
+        for (size_t k = 0; k < ICA_MIN_GROUP && logit > best[ICA_MIN_GROUP - 1]; k++) {
             double lower = fmin(best[k], logit);
             best[k] = fmax(best[k], logit);
             logit = lower;
         }
     }
     double bar = -BAR_SLACK;
-    for (size_t k = 0; k < N_BEST; k++) {
-        bar += BAR_SLOPE * best[k] / N_BEST;
+    for (size_t k = 0; k < ICA_MIN_GROUP; k++) {
+        bar += BAR_SLOPE * best[k] / ICA_MIN_GROUP;
     }
     return fmax(bar, LOWEST_BAR);
 }
@@ -186,7 +183,7 @@ static double find_bar(const struct job *job, size_t category)
 static void centre_vectors(const struct job *job, double centre[])
 {
     for (size_t i = 0; i < job->n; i++) {
-        ica_add_scaled(centre, job->vectors[job->order[i]], 1 / (double)(job->n + CENTRE_PRIOR),
+        ica_add_scaled(centre, job->vectors[job->order[i]], 1 / (double)(job->n + ICA_CENTRE_PRIOR),
                        job->dim);
     }
     for (size_t row = 0; row < job->n; row++) {
@@ -303,7 +300,7 @@ static double support(const struct job *job, size_t row, size_t category)
         const struct ica_name_scores *scores = &job->input->scores[row];
         sum += covers[scores->names[i]] ? (double)scores->shares[i] : 0;
     }
-    double amount = covers ? SUPPORT_WEIGHT * (sqrt(sum) - sqrt(NEUTRAL_SUPPORT)) : 0;
+    double amount = covers ? SUPPORT_WEIGHT * (sqrt(sum) - sqrt(ICA_SOME_SUPPORT)) : 0;
     return item->is_typed ? fmax(amount, 0) : amount;
 }
 
@@ -344,7 +341,7 @@ static bool is_catalogue(const struct job *job)
 {
     size_t n_garments = 0;
     for (size_t row = 0; row < job->n; row++) {
-        n_garments += job->input->scores[row].clothing >= GARMENT_SHARE;
+        n_garments += (double)job->input->scores[row].clothing >= ICA_LIKELY_SUPPORT;
     }
     return 2 * n_garments > job->n;
 }

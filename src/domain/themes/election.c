@@ -10,12 +10,10 @@
 
 #include "base/top_k.h"
 #include "domain/clustering/auto/visual_groups.h"
+#include "domain/description/thresholds.h"
 #include "domain/themes/theme_labels.h"
 
 #define MAX_CHOICES 8
-/* The support that a name needs; see min_support(). */
-#define MIN_SUPPORT          0.09
-#define MIN_ESTIMATE_SUPPORT 0.22
 
 struct choice {
     uint16_t name;
@@ -44,7 +42,7 @@ struct election {
 /* Estimated embeddings recognise settings well, and other things less well. */
 static double min_support(const struct ica_name *name, bool is_estimate)
 {
-    return is_estimate && !name->is_obvious ? MIN_ESTIMATE_SUPPORT : MIN_SUPPORT;
+    return is_estimate && !name->is_obvious ? ICA_LIKELY_SUPPORT : ICA_SOME_SUPPORT;
 }
 
 static int best_first(const void *left, const void *right)

@@ -5,11 +5,8 @@
 
 #include <math.h>
 
+#include "domain/description/thresholds.h"
 #include "domain/vectors/dot.h"
-
-#define TRUE_SUPPORT 0.5F /* a name with this share of an image's evidence is true of it */
-#define NEARLY_ALL   0.8
-#define CLEAR_LEAD   1.0 /* the margin, in logits, by which a reading must win */
 
 uint16_t ica_shared_subject(const struct ica_scoring *images, const struct ica_name_scores scores[],
                             struct ica_scratch *scratch)
@@ -23,13 +20,13 @@ uint16_t ica_shared_subject(const struct ica_scoring *images, const struct ica_n
     for (size_t row = 0; row < images->features->n; row++) {
         ica_support_of_image(&support, tree, &scores[row]);
         for (size_t i = 0; i < support.n; i++) {
-            votes[support.names[i]] += support.of[support.names[i]] >= TRUE_SUPPORT;
+            votes[support.names[i]] += (double)support.of[support.names[i]] >= ICA_MAIN_SUPPORT;
         }
     }
     uint16_t subject = ICA_NO_NAME;
     for (size_t i = 0; i < tree->vocabulary->n_names; i++) {
         if (tree->names[i].embedding &&
-            (double)votes[i] >= NEARLY_ALL * (double)images->features->n &&
+            (double)votes[i] >= ICA_NEARLY_ALL * (double)images->features->n &&
             (subject == ICA_NO_NAME || tree->names[i].size < tree->names[subject].size)) {
             subject = (uint16_t)i;
         }
@@ -65,7 +62,7 @@ bool ica_kinds_fit_better(const struct ica_scoring *images, const struct ica_cat
     for (size_t row = 0; row < images->features->n; row++) {
         const float *image = images->siglip[row];
         if (image) {
-            double to_beat = best_logit(image, kinds) - CLEAR_LEAD;
+            double to_beat = best_logit(image, kinds) - ICA_CLEAR_LEAD;
             n_seen++;
             n_better +=
                 to_beat > logit_of(image, tree->names[subject].embedding, tree->vocabulary->dim) &&

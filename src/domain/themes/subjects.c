@@ -7,19 +7,11 @@
 
 #include "base/memory.h"
 #include "domain/clustering/partition.h"
+#include "domain/description/thresholds.h"
 
-#define PEOPLE_SHARE  0.2 /* a group in which this share of the images show people is about them */
-#define TRUE_SUPPORT  0.2
-#define BREADTH_POWER 0.4  /* how much a narrow subject is preferred */
 #define THEME_WEIGHT  5.0F /* a theme weighs as much as a name with 150 others below it */
-/* Lists of subjects: */
-#define MAIN_PART      0.5  /* the mean support that makes a subject the main one */
-#define MAIN_POWER     0.15 /* a list prefers narrow subjects less */
-#define MIN_PART       0.08 /* the mean support that any listed subject needs */
-#define PART_POWER     0.05 /* without a main subject, coverage matters more than detail */
-#define MEMBER_SUPPORT 0.25 /* a subject covers an image that has this support for it */
-#define FULL_COVERAGE  0.8
-#define MAX_SAMPLE     48
+#define BREADTH_POWER 0.4  /* how much a narrow subject is preferred */
+#define LIST_POWER    0.1  /* the same in a list of subjects, where coverage matters more */
 
 /* A group under one of these themes would be a heap of unrelated photos. */
 static const char *const heaps[] = {"objects", "household goods", "places", "outdoor life"};
@@ -77,13 +69,14 @@ struct ica_subjects ica_subjects_new(const struct ica_name_tree *tree,
     return self;
 }
 
+/* A group is about people unless nearly all of its images are without them. */
 static bool shows_people(const struct ica_subjects *self, struct ica_rows rows)
 {
     size_t n = 0;
     for (size_t i = 0; i < rows.n; i++) {
         n += self->scores[rows.items[i]].shows_person;
     }
-    return (double)n >= PEOPLE_SHARE * (double)rows.n;
+    return (double)n >= (1 - ICA_NEARLY_ALL) * (double)rows.n;
 }
 
 /* All images count equally: one that no name fits well still shows its broad kind. People are never
@@ -137,7 +130,7 @@ static uint16_t find_best(const struct ica_subjects *self, double min_support, d
 
 uint16_t ica_subjects_best(const struct ica_subjects *self)
 {
-    return find_best(self, TRUE_SUPPORT, BREADTH_POWER);
+    return find_best(self, ICA_LIKELY_SUPPORT, BREADTH_POWER);
 }
 
 struct ica_theme_label ica_subject_label(const struct ica_name_tree *tree, uint16_t subject)
@@ -150,23 +143,23 @@ struct ica_theme_label ica_subject_label(const struct ica_name_tree *tree, uint1
 double ica_subjects_describe(struct ica_subjects *self, struct ica_rows rows, size_t max_parts,
                              enum ica_language language, char text[ICA_MAX_DESCRIPTION])
 {
-    size_t sample[MAX_SAMPLE] = {0};
-    size_t n = ica_size_min(rows.n, MAX_SAMPLE);
+    size_t sample[ICA_SAMPLE_SIZE] = {0};
+    size_t n = ica_size_min(rows.n, ICA_SAMPLE_SIZE);
     for (size_t i = 0; i < n; i++) {
         sample[i] = rows.items[i * rows.n / n];
     }
     double coverage = 0;
     *text = '\0';
-    for (size_t part = 0, n_left = n; part < max_parts && coverage < FULL_COVERAGE; part++) {
+    for (size_t part = 0, n_left = n; part < max_parts && coverage < ICA_NEARLY_ALL; part++) {
         (void)weigh(self, (struct ica_rows){sample, n_left}, shows_people(self, rows));
-        uint16_t subject = find_best(self, MAIN_PART, MAIN_POWER);
-        subject = subject == ICA_NO_NAME ? find_best(self, MIN_PART, PART_POWER) : subject;
+        uint16_t subject = find_best(self, ICA_MAIN_SUPPORT, LIST_POWER);
+        subject = subject == ICA_NO_NAME ? find_best(self, ICA_SOME_SUPPORT, LIST_POWER) : subject;
         if (subject == ICA_NO_NAME) {
             break;
         }
         for (size_t i = n_left; i-- > 0;) {
             if ((double)ica_subjects_weigh(self, (struct ica_rows){&sample[i], 1})[subject] >=
-                MEMBER_SUPPORT) {
+                ICA_LIKELY_SUPPORT) {
                 sample[i] = sample[--n_left];
             }
         }

@@ -8,6 +8,7 @@
 
 #include "base/text.h"
 #include "domain/clustering/auto/visual_groups.h"
+#include "domain/description/thresholds.h"
 #include "domain/themes/contents.h"
 
 /* ---- Theme choice ----
@@ -15,7 +16,6 @@
  * the listing. So a library of dogs gets "Dogs", and one with a few of them "Pets". */
 
 #define MIN_LIMIT       8
-#define MAX_LIMIT       29  /* themes, not counting "Other photos" */
 #define LIMIT_SCALE     0.8 /* times the root of the library's size: 16 themes for 400 images */
 #define MIN_THEME_SHARE 0.4
 
@@ -131,7 +131,8 @@ static void choose_themes(const struct ica_name_tree *tree, const size_t counts[
     for (size_t t = 0; t < tree->n_themes; t++) {
         n_listed += choice->is_listed[t];
     }
-    double limit = fmin(MAX_LIMIT, fmax(MIN_LIMIT, LIMIT_SCALE * sqrt((double)n_library)));
+    double limit = fmax(MIN_LIMIT, LIMIT_SCALE * sqrt((double)n_library));
+    limit = fmin(limit, ICA_MAX_LISTED_GROUPS - 1); /* "Other photos" is listed too */
     for (; n_listed < (size_t)limit; n_listed++) {
         uint16_t best = find_best(&tally, choice);
         if (best == ICA_NO_THEME) {
@@ -164,8 +165,7 @@ void ica_theme_labels_list(const struct ica_name_tree *tree, struct ica_theme_la
 
 /* ---- Labels ---- */
 
-#define PLAUSIBLE_FIT 0.1 /* support relative to that of the image's best name */
-
+#define MAX_NARROWER_NAMES 50 /* "cars" have fewer, "children" and "dogs" more */
 bool ica_may_name_group(const struct ica_name_tree *tree, uint16_t index)
 {
     const struct ica_name *name = &tree->names[index];
@@ -191,12 +191,13 @@ bool ica_theme_label_is_plausible(const struct ica_name_tree *tree,
         add_theme_shares(tree, scores, themes);
         amount = themes[theme_label.theme];
     }
-    return amount >= PLAUSIBLE_FIT * (double)ica_best_share(scores);
+    return amount >= ICA_PLAUSIBLE_FIT * (double)ica_best_share(scores);
 }
 
 bool ica_theme_label_is_broad(const struct ica_name_tree *tree, struct ica_theme_label label)
 {
-    return label.name == ICA_NO_NAME || ica_name_is_broad(&tree->names[label.name]);
+    return label.name == ICA_NO_NAME || tree->names[label.name].level > ICA_CONCEPT_BASIC ||
+           tree->names[label.name].size > MAX_NARROWER_NAMES;
 }
 
 size_t ica_theme_label_count(const struct ica_name_tree *tree)
@@ -260,11 +261,8 @@ bool ica_theme_label_of_key(const struct ica_name_tree *tree, const char *key,
         return false;
     }
     *noun++ = *phrase++ = '\0';
-    *out =
-        (struct ica_theme_label){.theme = ICA_NO_THEME, .name = ica_name_find(tree, noun, phrase)};
-    for (uint16_t t = 0; t < tree->n_themes; t++) {
-        out->theme = strcmp(tree->themes[t].names[ICA_LANGUAGE_EN], theme) == 0 ? t : out->theme;
-    }
+    *out = (struct ica_theme_label){.theme = ica_theme_find(tree, theme),
+                                    .name = ica_name_find(tree, noun, phrase)};
     return (!*theme || out->theme != ICA_NO_THEME) && (!*noun || out->name != ICA_NO_NAME);
 }
 

@@ -19,7 +19,7 @@ static enum ica_status parse_wordnet_row(const struct ica_table *table, void *ro
     uint64_t class_index = 0;
     bool is_class = strcmp(table->fields[1], "-1") != 0;
     if (is_class &&
-        !ica_text_parse_uint(table->fields[1], 0, ICA_MAX_TAXONOMY_CLASSES - 1, &class_index)) {
+        !ica_text_parse_uint(table->fields[1], 0, ICA_MAX_TAXONOMY_ROWS - 1, &class_index)) {
         return ica_table_wrong(table, "the class index is not a number", err);
     }
     *(struct ica_wordnet_row *)row = (struct ica_wordnet_row){

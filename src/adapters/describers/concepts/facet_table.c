@@ -84,7 +84,7 @@ static enum ica_status read_detail(struct reader *self, struct ica_error *err)
     detail->facet = facet;
     facet->n_details++;
     for (size_t language = 0; language < ICA_LANGUAGE_COUNT; language++) {
-        if (strlen(fields[language]) >= ICA_MAX_PATTERN) {
+        if (strlen(fields[language]) >= ICA_MAX_NAME) {
             return ica_table_wrong(&self->table, "the words are too long", err);
         }
         if (*fields[language] != '-') {

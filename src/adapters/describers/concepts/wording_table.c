@@ -60,7 +60,7 @@ static enum ica_status read_forms(const struct ica_table *table, struct ica_form
     enum ica_status status = ICA_OK;
     for (size_t i = 0; i < 4 && !status; i++) {
         const char *from = table->fields[2 + i];
-        status = copy(table, *from ? from : table->fields[2], to[i], ICA_MAX_WORD, err);
+        status = copy(table, *from ? from : table->fields[2], to[i], ICA_MAX_CONCEPT_NAME, err);
     }
     return status;
 }
@@ -87,7 +87,7 @@ static enum ica_status fill_place(const struct ica_table *table, const struct pl
                                   struct ica_wording *wording, struct ica_error *err)
 {
     void *to = (char *)wording + place->offset;
-    return place->type == ROW_WORD    ? copy(table, table->fields[2], to, ICA_MAX_WORD, err)
+    return place->type == ROW_WORD    ? copy(table, table->fields[2], to, ICA_MAX_CONCEPT_NAME, err)
            : place->type == ROW_FORMS ? read_forms(table, to, err)
                                       : read_noun(table, to, err);
 }

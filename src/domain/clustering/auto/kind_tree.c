@@ -20,7 +20,6 @@
 #define WEIGHT_POWER    8
 #define SELF_WEIGHT     0.7 /* a leaf's self-loop, relative to the sum of its links */
 #define COPY_DISTANCE   0.1 /* near-duplicates are closer than this, after centring */
-#define CLASS_WEIGHT    0.9
 /* Shrinks the centre as if this many zero vectors were added: the mean of a few images is their
  * subject. */
 #define CENTRE_PRIOR 10
@@ -72,7 +71,7 @@ static double class_weight(const struct ica_features *features, struct ica_rows 
         }
         sum += (double)best;
     }
-    return CLASS_WEIGHT * sum / (double)rows.n;
+    return sum / (double)rows.n;
 }
 
 static void make_leaves(const struct builder *self, const struct ica_features *features,
@@ -300,7 +299,6 @@ static void add_branch(const struct builder *self, struct part *part, double joi
         (struct ica_branch){.size = part->size, .cost = cost, .joining_cosine = joining_cosine};
     if (part->size > 1) {
         double products = (part->square - part->squares) / (part->size - 1);
-        branch->cosine = products / part->size + 2 * part->shift;
         branch->centred_cosine = products > 0 ? products / part->squares : 0;
         branch->isolation = part->weight > 0 ? part->inner_weight / part->weight : 1;
     }

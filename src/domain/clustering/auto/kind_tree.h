@@ -18,7 +18,6 @@ struct ica_branch {
     double isolation; /* the share of its links' weight that stays inside it */
     double cost;      /* Ward's cost of joining its children, raised above theirs */
     /* Mean cosines, which are 0 for a leaf: */
-    double cosine;         /* similarity of its images */
     double centred_cosine; /* similarity after subtracting the set's mean */
     double joining_cosine; /* similarity between its two children */
 };

@@ -18,24 +18,20 @@
 #include "domain/clustering/likeness.h"
 #include "domain/vectors/dot.h"
 
-#define MIN_GROUP_SIZE   3
 #define GROUP_SIZE_SCALE 0.14 /* times the root of the set's size: 6 images of 400, 16 of 8,000 */
 #define N_ROUNDS         3    /* the vote runs this often, and the cut at least as often */
-#define MAX_CUTS         12
 #define FIRST_SIZE_SCALE 0.5  /* the size that the first cut assumes, per root of the set's size */
 #define CENTRED_WEIGHT   6.5  /* the mean cosine's root weighs this much more than other terms */
 #define MANY_KINDS       22   /* cohesion has half its weight among this many kinds */
 #define FEW_IMAGES       10   /* isolation has half its weight among this many images */
 #define SPLINTER_PENALTY 0.33 /* discounts branches below the typical size */
-#define CHANCE_COSINE    0.12 /* a few images are this alike by chance, divided by their number */
 #define MIN_SPREAD       0.02 /* keeps the cohesion of near-duplicates finite */
 #define COPY_COSINE      0.95 /* a leaf may also have other shots of the same thing */
 /* Ordinary photos have no gaps between their kinds, so the tree cuts through many of their links. A
  * group is clear if it keeps four fifths of its links, or half of them while it loses fewer than a
- * few images have. A higher share would take a large dataset of similar kinds for ordinary photos.
+ * small group has. A higher share would take a large dataset of similar kinds for ordinary photos.
  */
 #define CLEAR_ISOLATION 0.8
-#define LOST_IMAGES     6
 
 struct cut {
     struct ica_kind_tree tree;
@@ -49,12 +45,7 @@ struct cut {
 
 size_t ica_min_group_size(size_t n_images)
 {
-    return MIN_GROUP_SIZE + (size_t)round(GROUP_SIZE_SCALE * sqrt((double)n_images));
-}
-
-static bool has_related_parts(const struct cut *self, const struct ica_branch *branch)
-{
-    return branch->joining_cosine >= self->min_cosine + CHANCE_COSINE / branch->size;
+    return ICA_MIN_GROUP + (size_t)round(GROUP_SIZE_SCALE * sqrt((double)n_images));
 }
 
 /* The logarithm of the spread rewards a split among lookalikes as much as one among distant kinds.
@@ -77,7 +68,7 @@ static void choose_branches(struct cut *self)
     for (size_t b = 0; b < self->tree.n_branches; b++) {
         double whole = worth(self, &branches[b]);
         bool is_kept = b < self->tree.n_leaves ||
-                       (whole >= self->sums[b] && has_related_parts(self, &branches[b]));
+                       (whole >= self->sums[b] && branches[b].joining_cosine >= self->min_cosine);
         self->groups[b] = is_kept ? b : SIZE_MAX;
         if (branches[b].parent) {
             self->sums[branches[b].parent] += is_kept ? whole : self->sums[b];
@@ -104,7 +95,7 @@ static void vote(const struct cut *self, size_t leaf)
     for (size_t e = tree->starts[leaf]; e < tree->starts[leaf + 1]; e++) {
         size_t group = self->groups[tree->links[e].to];
         self->sums[group] += (double)tree->links[e].weight / cbrt(tree->branches[group].size);
-        if (self->sums[group] > highest && tree->branches[group].size >= MIN_GROUP_SIZE) {
+        if (self->sums[group] > highest && tree->branches[group].size >= ICA_MIN_GROUP) {
             highest = self->sums[group];
             self->groups[leaf] = group;
         }
@@ -118,7 +109,7 @@ static bool is_clear(const struct ica_branch *group, size_t n_images)
 {
     return group->size >= (double)ica_min_group_size(n_images) &&
            (group->isolation >= CLEAR_ISOLATION ||
-            (2 * group->isolation >= 1 && (1 - group->isolation) * group->size < LOST_IMAGES));
+            (2 * group->isolation >= 1 && (1 - group->isolation) * group->size < ICA_SMALL_GROUP));
 }
 
 /* ---- The tree below the cut ---- */
@@ -187,7 +178,7 @@ static void cut_tree(struct cut *self, struct ica_visual_groups *out)
     self->typical_size = FIRST_SIZE_SCALE * sqrt((double)tree->n_leaves);
     /* Kinds of a thousand take many cuts to reach. Ever finer cuts would end in pairs. */
     bool is_growing = false;
-    for (int round = 0; round < (is_growing ? MAX_CUTS : N_ROUNDS); round++) {
+    for (int round = 0; round < N_ROUNDS || is_growing; round++) {
         double before = self->typical_size;
         choose_branches(self);
         is_growing = self->typical_size > before;

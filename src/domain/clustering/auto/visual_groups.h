@@ -7,6 +7,9 @@
 #include "domain/clustering/auto/row_groups.h"
 #include "domain/clustering/partition.h"
 
+#define ICA_MIN_GROUP   3 /* fewer images may have met by chance */
+#define ICA_SMALL_GROUP 7 /* up to this many images */
+
 /* Starts all zero. */
 struct ica_visual_groups {
     const struct ica_features *features; /* borrowed */

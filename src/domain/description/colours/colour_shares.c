@@ -22,14 +22,13 @@
 #include <stdbool.h>
 #include <string.h>
 
-#define CELLS_PER_SIDE     36 /* at most */
-#define LEVEL_SHIFT        5  /* 8 bits per channel -> 3 */
-#define N_BINS             512
-#define BORDER_PART        0.10  /* of a side */
-#define CENTRE_SPREAD      0.28  /* standard deviation of the centre bump, in sides */
-#define LEAST_CHROMA       0.022 /* below, everything is black, grey or white */
-#define DEGREES_PER_RADIAN 57.29577951308232
-#define MIN_SUBJECT        0.06 /* of the centre's weight; less is no subject but leftovers */
+#define CELLS_PER_SIDE 36 /* at most */
+#define LEVELS         8  /* per channel, in a histogram */
+#define N_BINS         (LEVELS * LEVELS * LEVELS)
+#define BORDER_PART    0.10  /* of a side */
+#define CENTRE_SPREAD  0.28  /* standard deviation of the centre bump, in sides */
+#define LEAST_CHROMA   0.022 /* below, everything is black, grey or white */
+#define MIN_SUBJECT    0.06  /* of the centre's weight; less is no subject but leftovers */
 
 struct cell {
     uint8_t rgb[3];
@@ -101,7 +100,7 @@ static struct lch to_lch(const double linear[256], const uint8_t rgb[3])
     double a_axis = 1.9779984951 * l - 2.4285922050 * m + 0.4505937099 * s;
     double b_axis = 0.0259040371 * l + 0.7827717662 * m - 0.8086757660 * s;
     double chroma = sqrt(a_axis * a_axis + b_axis * b_axis);
-    double hue = chroma < LEAST_CHROMA ? 0 : atan2(b_axis, a_axis) * DEGREES_PER_RADIAN;
+    double hue = chroma < LEAST_CHROMA ? 0 : atan2(b_axis, a_axis) * (180 / M_PI);
     return (struct lch){
         .lightness = 0.2104542553 * l + 0.7936177850 * m - 0.0040720468 * s,
         .chroma = chroma,
@@ -187,9 +186,10 @@ static void cut_into_cells(const struct ica_pixels *pixels, struct grid *grid)
             struct cell *cell = &grid->cells[grid->n++];
             average(pixels, x * pixels->width / columns, (x + 1) * pixels->width / columns,
                     y * pixels->height / rows, (y + 1) * pixels->height / rows, cell->rgb);
-            cell->bin =
-                (uint16_t)((cell->rgb[0] >> LEVEL_SHIFT) << 6 | (cell->rgb[1] >> LEVEL_SHIFT) << 3 |
-                           cell->rgb[2] >> LEVEL_SHIFT);
+            cell->bin = 0;
+            for (size_t k = 0; k < 3; k++) {
+                cell->bin = (uint16_t)(cell->bin * LEVELS + cell->rgb[k] * LEVELS / 256);
+            }
             cell->weight = (float)(bump[x] * row_weight);
             grid->centre[cell->bin] += (double)cell->weight;
             total += (double)cell->weight;

@@ -42,7 +42,7 @@ static enum ica_status index_classes(struct ica_concept_graph *graph,
     }
     graph->first_phrase = graph->n_classes;
     graph->n_classes += graph->has_phrases ? n_names : 0;
-    if (graph->first_phrase == 0 || graph->n_classes > ICA_MAX_TAXONOMY_CLASSES) {
+    if (graph->first_phrase == 0 || graph->n_classes > ICA_MAX_TAXONOMY_ROWS) {
         return ica_error_set(err, ICA_EMODEL, "The concept tree has %zu classes.",
                              graph->n_classes);
     }

@@ -9,17 +9,18 @@
 
 #include <string.h>
 
+#include "base/top_k.h"
+#include "domain/description/thresholds.h"
+
 /* These thresholds are heuristics, not fitted to data. */
 #define MIN_CERTAINTY  0.35F
-#define MIN_OVERLAP    0.8F /* a concept is redundant if a narrower one has this share of it */
 #define MAX_CANDIDATES 24
 #define MAX_CONCEPTS   4 /* the remaining tags are for traits */
 
-/* Concepts that the image shows, the most certain first. */
+/* A concept that the image shows. */
 struct shown {
-    const struct ica_concept *concepts[MAX_CANDIDATES];
-    float certainties[MAX_CANDIDATES];
-    size_t n;
+    const struct ica_concept *concept;
+    float certainty;
 };
 
 static float certainty_of(const struct ica_concept *concept, const float *probabilities,
@@ -32,25 +33,20 @@ static float certainty_of(const struct ica_concept *concept, const float *probab
     return sum < 1 ? sum : 1;
 }
 
-static void insert(struct shown *shown, const struct ica_concept *concept, float certainty)
+static int most_certain_first(const void *left, const void *right)
 {
-    if (shown->n == MAX_CANDIDATES && certainty <= shown->certainties[shown->n - 1]) {
-        return;
-    }
-    size_t at = shown->n < MAX_CANDIDATES ? shown->n++ : MAX_CANDIDATES - 1;
-    for (; at > 0 && shown->certainties[at - 1] < certainty; at--) {
-        shown->concepts[at] = shown->concepts[at - 1];
-        shown->certainties[at] = shown->certainties[at - 1];
-    }
-    shown->concepts[at] = concept;
-    shown->certainties[at] = certainty;
+    const struct shown *a = left;
+    const struct shown *b = right;
+    return a->certainty != b->certainty ? (a->certainty > b->certainty ? -1 : 1)
+                                        : (a->concept > b->concept) - (a->concept < b->concept);
 }
 
-static bool is_redundant(const struct shown *shown, size_t i)
+/* Whether a narrower concept has nearly all of its certainty. */
+static bool is_redundant(const struct shown all[], size_t n, size_t i)
 {
-    for (size_t k = 0; k < shown->n; k++) {
-        if (k != i && shown->certainties[k] >= MIN_OVERLAP * shown->certainties[i] &&
-            ica_concept_covers(shown->concepts[i], shown->concepts[k])) {
+    for (size_t k = 0; k < n; k++) {
+        if (k != i && (double)all[k].certainty >= ICA_NEARLY_ALL * (double)all[i].certainty &&
+            ica_concept_covers(all[i].concept, all[k].concept)) {
             return true;
         }
     }
@@ -67,19 +63,21 @@ static void add(struct ica_image_tags *tags, const char *name, float certainty)
 static void add_concepts(struct ica_image_tags *tags, const struct ica_taxonomy *taxonomy,
                          const float *probabilities, size_t n_classes)
 {
-    struct shown shown = {.n = 0};
+    struct shown shown[MAX_CANDIDATES];
+    struct ica_top_k top = {shown, 0, MAX_CANDIDATES, sizeof *shown, most_certain_first};
     for (size_t i = 0; i < taxonomy->n_concepts; i++) {
         const struct ica_concept *concept = &taxonomy->concepts[i];
         if (concept->level == ICA_CONCEPT_FINE || concept->level == ICA_CONCEPT_BASIC) {
             float certainty = certainty_of(concept, probabilities, n_classes);
             if (certainty >= MIN_CERTAINTY) {
-                insert(&shown, concept, certainty);
+                ica_top_k_offer(&top, &(struct shown){concept, certainty});
             }
         }
     }
-    for (size_t i = 0; i < shown.n && tags->n < MAX_CONCEPTS; i++) {
-        if (!is_redundant(&shown, i)) {
-            add(tags, shown.concepts[i]->name.singular, shown.certainties[i]);
+    ica_top_k_sort(&top);
+    for (size_t i = 0; i < top.n && tags->n < MAX_CONCEPTS; i++) {
+        if (!is_redundant(shown, top.n, i)) {
+            add(tags, shown[i].concept->name.singular, shown[i].certainty);
         }
     }
 }

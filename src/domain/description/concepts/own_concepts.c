@@ -8,18 +8,16 @@
 #include "base/memory.h"
 #include "base/text.h"
 #include "domain/agreement/classifier.h"
+#include "domain/description/thresholds.h"
 #include "domain/vectors/dot.h"
-
-#define MAX_MEMBERS 128 /* that are asked, evenly spaced */
-#define MIN_SHARE   0.5
 
 enum ica_status ica_own_name_check(const char *name, struct ica_error *err)
 {
     size_t size = strlen(name);
-    if (size == 0 || size >= ICA_MAX_OWN_NAME) {
+    if (size == 0 || size >= ICA_MAX_NAME) {
         return ica_error_set(err, ICA_EINVALID,
                              "A concept's name must have 1 to %d bytes, but \"%.40s\" has %zu.",
-                             ICA_MAX_OWN_NAME - 1, name, size);
+                             ICA_MAX_NAME - 1, name, size);
     }
     bool clean = ica_text_is_utf8(name, size) && name[0] != ' ' && name[size - 1] != ' ';
     for (size_t i = 0; i < size; i++) {
@@ -144,7 +142,7 @@ size_t ica_own_concepts_match(const struct ica_own_concepts *list,
 {
     size_t counts[ICA_MAX_OWN_CONCEPTS] = {0};
     size_t best = ICA_NO_OWN_CONCEPT;
-    size_t n = cluster->n_members < MAX_MEMBERS ? cluster->n_members : MAX_MEMBERS;
+    size_t n = ica_size_min(cluster->n_members, ICA_SAMPLE_SIZE);
     *share = 0;
     if (!list || list->n == 0 || !features->embeddings) {
         return best;
@@ -158,7 +156,7 @@ size_t ica_own_concepts_match(const struct ica_own_concepts *list,
             best = best == ICA_NO_OWN_CONCEPT || counts[nearest] > counts[best] ? nearest : best;
         }
     }
-    if (best == ICA_NO_OWN_CONCEPT || (double)counts[best] < MIN_SHARE * (double)n) {
+    if (best == ICA_NO_OWN_CONCEPT || 2 * counts[best] < n) {
         return ICA_NO_OWN_CONCEPT;
     }
     *share = (double)counts[best] / (double)n;

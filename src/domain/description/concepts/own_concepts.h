@@ -10,16 +10,16 @@
 
 #include "base/error.h"
 #include "domain/clustering/clustering.h"
+#include "domain/description/description.h"
 #include "domain/features.h"
 #include "domain/model.h"
 
-#define ICA_MAX_OWN_NAME     64 /* bytes with the final 0 */
 #define ICA_MAX_OWN_CONCEPTS 1000
 #define ICA_MIN_EXAMPLES     3
 #define ICA_NO_OWN_CONCEPT   SIZE_MAX
 
 struct ica_own_concept {
-    char name[ICA_MAX_OWN_NAME]; /* valid UTF-8, without control characters */
+    char name[ICA_MAX_NAME]; /* valid UTF-8, without control characters */
     /* The model that it was learnt with; invalid for any other. */
     char model_name[ICA_MAX_MODEL_NAME];
     char weights_sha256[ICA_SHA256_HEX_SIZE];

@@ -12,9 +12,8 @@
 #include "base/error.h"
 #include "domain/description/words/wording.h"
 
-#define ICA_MAX_TAXONOMY_ROWS    65536
-#define ICA_MAX_TAXONOMY_CLASSES 65535
-#define ICA_NO_CLASS             (-1)
+#define ICA_MAX_TAXONOMY_ROWS 65535 /* also of classes, whose indices have 16 bits */
+#define ICA_NO_CLASS          (-1)
 
 /* How readily a concept is used as a name (Rosch, "Principles of categorization", 1978: people name
  * things at a basic level, "dog", rather than "retriever" or "animal"). */

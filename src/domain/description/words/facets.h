@@ -4,10 +4,10 @@
 #ifndef ICA_DOMAIN_DESCRIPTION_WORDS_FACETS_H
 #define ICA_DOMAIN_DESCRIPTION_WORDS_FACETS_H
 
+#include "domain/description/description.h"
 #include "domain/description/words/name_tree.h"
 
 #define ICA_MAX_FACET_BRANCHES 20
-#define ICA_MAX_PATTERN        64 /* bytes with the final 0 */
 
 struct ica_branch {
     enum { ICA_BRANCH_ALL, ICA_BRANCH_THEME, ICA_BRANCH_BELOW, ICA_BRANCH_EXACT } kind;
@@ -16,7 +16,7 @@ struct ica_branch {
 };
 
 struct ica_detail {
-    char patterns[ICA_LANGUAGE_COUNT][ICA_MAX_PATTERN]; /* "rotten _"; "" where it is not said */
+    char patterns[ICA_LANGUAGE_COUNT][ICA_MAX_NAME]; /* "rotten _"; "" where it is not said */
     const float *embedding; /* with its facet's noun; NULL if it takes a subject: "_ of {many}" */
     const struct ica_facet *facet;
 };

@@ -8,8 +8,6 @@
 
 #include "domain/events/calendar.h"
 
-#define MAX_NARROWER_NAMES 50 /* "cars" have fewer, "children" and "dogs" more */
-
 const struct ica_choice ica_aspects[] = {
     {"subject", ICA_ASPECT_SUBJECT},
     {"colour", ICA_ASPECT_COLOUR},
@@ -51,11 +49,6 @@ bool ica_name_implies(const struct ica_name *name, uint16_t broader)
         }
     }
     return false;
-}
-
-bool ica_name_is_broad(const struct ica_name *name)
-{
-    return name->level > ICA_CONCEPT_BASIC || name->size > MAX_NARROWER_NAMES;
 }
 
 uint16_t ica_name_find(const struct ica_name_tree *tree, const char *singular, const char *phrase)

@@ -136,9 +136,6 @@ struct ica_name_tree {
 /* Whether `broader` applies to everything that `name` applies to. */
 bool ica_name_implies(const struct ica_name *name, uint16_t broader);
 
-/* Whether the name says too little to tell a group from its siblings: "textures", "people". */
-bool ica_name_is_broad(const struct ica_name *name);
-
 /* The name with this English singular and phrase, or ICA_NO_NAME. Takes linear time. */
 uint16_t ica_name_find(const struct ica_name_tree *tree, const char *singular, const char *phrase);
 

@@ -12,9 +12,9 @@
 enum ica_status ica_phrases_add(struct ica_phrases *phrases, const char *text, size_t size,
                                 struct ica_error *err)
 {
-    if (size == 0 || size > ICA_MAX_PHRASE_BYTES || !ica_text_is_utf8(text, size)) {
+    if (size == 0 || size >= ICA_MAX_NAME || !ica_text_is_utf8(text, size)) {
         return ica_error_set(err, ICA_EINVALID, "A phrase must have 1 to %d bytes of UTF-8.",
-                             ICA_MAX_PHRASE_BYTES);
+                             ICA_MAX_NAME - 1);
     }
     if (phrases->n >= ICA_MAX_PHRASES) {
         return ica_error_set(err, ICA_ETOOLARGE, "Too many phrases: the limit is %d.",
@@ -37,7 +37,7 @@ enum ica_status ica_phrases_parse(struct ica_phrases *phrases, char *text, struc
     enum ica_status status = ICA_OK;
     for (char *line; !status && (line = ica_text_lines_next(&lines));) {
         const char *phrase = ica_text_value(line);
-        size_t size = ica_class_name(style, &phrase, strlen(phrase), ICA_MAX_PHRASE_BYTES);
+        size_t size = ica_class_name(style, &phrase, strlen(phrase), ICA_MAX_NAME - 1);
         status = ica_phrases_add(phrases, phrase, size, err);
         if (status) {
             status = ica_error_prefix(err, status, "Line %zu: ", lines.number);

@@ -7,9 +7,9 @@
 #include <stddef.h>
 
 #include "base/error.h"
+#include "domain/description/description.h"
 
-#define ICA_MAX_PHRASES      20000
-#define ICA_MAX_PHRASE_BYTES 63
+#define ICA_MAX_PHRASES 20000
 
 /* Starts all zero. */
 struct ica_phrases {

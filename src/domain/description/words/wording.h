@@ -10,8 +10,7 @@
 #include "domain/description/colours/colour_shares.h"
 
 #define ICA_MAX_CONCEPT_NAME 40 /* bytes with the final 0 */
-#define ICA_MAX_WORD         32
-#define ICA_MORE_COLOURS     4 /* beige, gold, silver and multicoloured, which only `--by` has */
+#define ICA_MORE_COLOURS     4  /* beige, gold, silver and multicoloured, which only `--by` has */
 
 enum ica_gender {
     ICA_GENDER_NONE, /* as masculine, where a language has genders */
@@ -27,19 +26,19 @@ struct ica_noun {
 
 /* The inflected forms of an adjective. */
 struct ica_forms {
-    char masculine[ICA_MAX_WORD];
-    char feminine[ICA_MAX_WORD];
-    char masculine_plural[ICA_MAX_WORD];
-    char feminine_plural[ICA_MAX_WORD];
+    char masculine[ICA_MAX_CONCEPT_NAME];
+    char feminine[ICA_MAX_CONCEPT_NAME];
+    char masculine_plural[ICA_MAX_CONCEPT_NAME];
+    char feminine_plural[ICA_MAX_CONCEPT_NAME];
 };
 
 struct ica_wording {
     bool adjectives_before; /* adjectives precede the noun */
-    char and_[ICA_MAX_WORD];
-    char and_before_i[ICA_MAX_WORD]; /* "and" before an i sound; "" = same as `and_` */
-    char more[ICA_MAX_WORD];
-    char other[ICA_MAX_WORD];   /* "other photos" */
-    char unnamed[ICA_MAX_WORD]; /* "unnamed group" */
+    char and_[ICA_MAX_CONCEPT_NAME];
+    char and_before_i[ICA_MAX_CONCEPT_NAME]; /* "and" before an i sound; "" = same as `and_` */
+    char more[ICA_MAX_CONCEPT_NAME];
+    char other[ICA_MAX_CONCEPT_NAME];   /* "other photos" */
+    char unnamed[ICA_MAX_CONCEPT_NAME]; /* "unnamed group" */
     struct ica_forms blank;
     struct ica_forms colours[ICA_COLOUR_COUNT + ICA_MORE_COLOURS];
     struct ica_noun picture;

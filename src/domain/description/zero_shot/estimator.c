@@ -24,21 +24,16 @@
 #include "base/top_k.h"
 #include "domain/clustering/block_loop.h"
 #include "domain/clustering/canonical_order.h"
+#include "domain/description/thresholds.h"
 #include "domain/vectors/cholesky.h"
 #include "domain/vectors/dot.h"
 #include "domain/vectors/row_packs.h"
 
-#define MAX_REFERENCES   2048
-#define MAX_EXAMPLES     1024
+#define MAX_SAMPLE       1024
 #define N_NEIGHBOURS     6
 #define UNRELATED_COSINE 0.25 /* a neighbour's weight is the excess of its cosine over this */
-#define PRIOR_GAIN       1.5  /* multiplies that weight when smoothing a prior */
-#define SEEN_GAIN        0.3  /* multiplies it when smoothing a real embedding */
+#define SEEN_GAIN        0.3  /* multiplies that weight when smoothing a real embedding */
 #define MIN_PEERS        100  /* among fewer images, even the nearest are unrelated */
-/* Shrinks the centre as if this many zero vectors were added: the mean of a few images is their
- * subject. */
-#define CENTRE_PRIOR     50
-#define KERNEL_SHARPNESS 1.5
 #define RIDGE            0.3
 
 /* One model's embeddings, by which images are compared. */
@@ -104,7 +99,7 @@ static const float **make_keys(const struct space *space, const size_t rows[], s
 
 static double kernel(double cosine)
 {
-    return exp(KERNEL_SHARPNESS * (cosine - 1));
+    return exp(cosine - 1);
 }
 
 /* The cosines of the rows to the sample, n x sample->n, unless `scratch` fails. */
@@ -168,8 +163,7 @@ static void write_priors(const struct ica_estimator *self, const struct block *b
     }
     for (size_t i = 0; i < block->n && !scratch->failed; i++) {
         if (self->projection) {
-            smooth(references, cosines + i * references->n, PRIOR_GAIN, block->vectors[i],
-                   self->dim);
+            smooth(references, cosines + i * references->n, 1, block->vectors[i], self->dim);
         } else {
             memset(block->vectors[i], 0, self->dim * sizeof(float));
         }
@@ -244,7 +238,7 @@ static void find_centre(struct space *space, const size_t rows[], size_t n,
     space->centre = ica_scratch_array(scratch, space->dim, sizeof *space->centre);
     for (size_t i = 0; i < n && !scratch->failed; i++) {
         (void)ica_unit_length(space->embeddings[rows[i]], space->dim, space->centre);
-        ica_add_scaled(sum, space->centre, 1 / (double)(n + CENTRE_PRIOR), space->dim);
+        ica_add_scaled(sum, space->centre, 1 / (double)(n + ICA_CENTRE_PRIOR), space->dim);
     }
     for (size_t k = 0; k < space->dim && !scratch->failed; k++) {
         space->centre[k] = (float)sum[k];
@@ -366,7 +360,7 @@ static bool fit(struct ica_estimator *self, const size_t order[], size_t n,
     }
     if (n_seen >= MIN_PEERS) {
         find_centre(&self->siglip, seen, n_seen, &self->scratch);
-        self->peers = take_sample(self, &self->siglip, seen, n_seen, MAX_REFERENCES);
+        self->peers = take_sample(self, &self->siglip, seen, n_seen, MAX_SAMPLE);
     }
     for (size_t i = 0; i < self->peers.n; i++) {
         (void)ica_unit_length(self->siglip.embeddings[self->peers.rows[i]], self->dim,
@@ -375,7 +369,7 @@ static bool fit(struct ica_estimator *self, const size_t order[], size_t n,
     if (n_seen < n) {
         find_centre(&self->first, order, n, &self->scratch);
         self->references =
-            take_sample(self, &self->first, order, self->projection ? n : 0, MAX_REFERENCES);
+            take_sample(self, &self->first, order, self->projection ? n : 0, MAX_SAMPLE);
         const struct ica_block_loop loop = {.n_rows = self->references.n,
                                             .block_rows = ICA_ESTIMATE_BLOCK,
                                             .visit = project_references,
@@ -383,7 +377,7 @@ static bool fit(struct ica_estimator *self, const size_t order[], size_t n,
         if (ica_block_loop_run(&loop, (struct ica_work){.parallel = parallel}, NULL)) {
             return false;
         }
-        self->examples = take_sample(self, &self->first, seen, n_seen, MAX_EXAMPLES);
+        self->examples = take_sample(self, &self->first, seen, n_seen, MAX_SAMPLE);
     }
     return !self->scratch.failed && (self->examples.n == 0 || fit_regression(self, parallel));
 }

@@ -13,19 +13,17 @@
 #include <string.h>
 
 #include "base/memory.h"
+#include "domain/description/thresholds.h"
 #include "domain/description/zero_shot/estimator.h"
 #include "domain/vectors/dot.h"
 #include "domain/vectors/row_packs.h"
 
-#define MIN_EMBEDDED      5     /* real SigLIP embeddings needed to ignore the estimated ones */
-#define DIFFERENT_COSINE  0.87  /* images count in full up to this mean cosine */
-#define SUBJECT_PENALTY   6     /* for a thing, if a person is the subject */
-#define LANDMARK_PENALTY  7     /* for a landmark without a position */
-#define LANDMARK_COSINE   0.112 /* lookalikes of a landmark stay below this cosine */
-#define DEEP_PENALTY      7     /* a few images match one of so many names by chance */
-#define CONTEXT_WEIGHT    4     /* what a name gains if all other images have its theme */
-#define BACKGROUND_WEIGHT 0.4   /* how much of the set's mean is subtracted from a group's */
-#define MAX_LAG           4 /* a member agrees if a name's logit is this close to its best one */
+#define MIN_EMBEDDED     5     /* real SigLIP embeddings needed to ignore the estimated ones */
+#define DIFFERENT_COSINE 0.87  /* images count in full up to this mean cosine */
+#define UNLIKELY_PENALTY 7     /* in logits */
+#define LANDMARK_COSINE  0.112 /* lookalikes of a landmark stay below this cosine */
+#define CONTEXT_WEIGHT   4     /* what a name gains if all other images have its theme */
+#define MAX_LAG          4     /* a member agrees if a name's logit is this close to its best one */
 
 struct scorer {
     struct ica_scoring images;
@@ -59,7 +57,7 @@ struct ica_tested_members ica_tested_members(const struct ica_name_scores scores
     }
     bool takes_all = n_embedded < MIN_EMBEDDED;
     size_t n = takes_all ? cluster->n_members : n_embedded;
-    size_t n_wanted = ica_size_min(n, ICA_MAX_TESTED_MEMBERS);
+    size_t n_wanted = ica_size_min(n, ICA_SAMPLE_SIZE);
     for (size_t m = 0, rank = 0; out.n < n_wanted; m++) {
         const struct ica_name_scores *member = &scores[cluster->members[m]];
         if ((takes_all || !member->is_estimate) && rank++ == (2 * out.n + 1) * n / (2 * n_wanted)) {
@@ -134,7 +132,7 @@ static bool take_mean(const struct scorer *self, struct group *group)
     members->n_different = 1 + (n - 1) * pow(fmin(1, (1 - cosine) / (1 - DIFFERENT_COSINE)), 2);
     group->doubt = 1 / sqrt(members->n_different);
     group->subtracted =
-        BACKGROUND_WEIGHT * (1 - (double)group->cluster->n_members / (double)self->n_images);
+        ICA_BACKGROUND_WEIGHT * (1 - (double)group->cluster->n_members / (double)self->n_images);
     for (size_t k = 0; k < dim; k++) {
         group->mean[k] -= (float)group->subtracted * self->background[k];
     }
@@ -175,10 +173,12 @@ static double logit_of(const struct scorer *self, const struct group *group,
         (name->is_animal && 2 * group->people >= 1)) {
         return -HUGE_VAL;
     }
-    double prior = ica_people_prior(tree, name, group->people_odds);
-    prior -= tree->themes[name->theme].is_things ? SUBJECT_PENALTY * group->people : 0;
-    prior -= is_guess ? LANDMARK_PENALTY : 0;
-    prior -= !is_place && name >= tree->names + tree->n_shallow ? DEEP_PENALTY * group->doubt : 0;
+    /* Unlikely are a landmark without a position, a thing if people are the subject, and a deep
+     * name, because a few images match one of so many by chance. */
+    double unlikely = is_guess;
+    unlikely += tree->themes[name->theme].is_things ? group->people : 0;
+    unlikely += !is_place && name >= tree->names + tree->n_shallow ? group->doubt : 0;
+    double prior = ica_people_prior(tree, name, group->people_odds) - UNLIKELY_PENALTY * unlikely;
     double context = group->context[broadest_theme(tree, name)] / (double)self->n_images;
     return ICA_LOGIT_PER_COSINE * (cosine - (double)name->bias) + prior * group->doubt +
            CONTEXT_WEIGHT * context - (is_place ? 0 : ica_name_penalty(name, verdict));

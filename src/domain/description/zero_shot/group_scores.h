@@ -4,14 +4,13 @@
 #define ICA_DOMAIN_DESCRIPTION_ZERO_SHOT_GROUP_SCORES_H
 
 #include "domain/clustering/clustering.h"
+#include "domain/description/thresholds.h"
 #include "domain/description/zero_shot/name_scores.h"
-
-#define ICA_MAX_TESTED_MEMBERS 24
 
 /* The members that names are tested on. */
 struct ica_tested_members {
-    const struct ica_name_scores *scores[ICA_MAX_TESTED_MEMBERS];
-    const struct ica_capture *captures[ICA_MAX_TESTED_MEMBERS]; /* all NULL if unknown */
+    const struct ica_name_scores *scores[ICA_SAMPLE_SIZE];
+    const struct ica_capture *captures[ICA_SAMPLE_SIZE]; /* all NULL if unknown */
     size_t n;
     double n_different; /* from 1 to n: shots of one thing are hardly more evidence than one */
     struct ica_name_scores whole; /* the scores of their mean embedding */

@@ -22,6 +22,7 @@
 #include "base/top_k.h"
 #include "base/vector_units.h"
 #include "domain/clustering/block_loop.h"
+#include "domain/description/thresholds.h"
 #include "domain/description/zero_shot/estimator.h"
 #include "domain/vectors/dot.h"
 #include "domain/vectors/row_packs.h"
@@ -32,11 +33,8 @@
 #define UNCONFIRMED_PENALTY   4.0
 #define CONTRADICTED_PENALTY  10.0
 #define ANIMAL_PROBABILITY    0.6  /* animals are penalised below this */
-#define BREED_LEAD            1.0  /* the most by which a breed's logit exceeds its theme's */
 #define PEOPLE_WEIGHT         1.5  /* scales the people classifier's log-odds */
 #define PERSON_SHARE          0.15 /* share of the evidence that makes a person the subject */
-#define PERSON_ODDS           0.5  /* so do these log-odds, unless pets have PET_SHARE */
-#define PET_SHARE             0.5
 #define CLOTHING_SHARE        0.6 /* with more, the person is a model and the garment the subject */
 #define CLASS_WEIGHT          0.1 /* the classifier's share of the evidence */
 #define ESTIMATE_CLASS_WEIGHT 0.2
@@ -160,7 +158,7 @@ static bool is_ruled_out(const struct ica_name_tree *tree, const struct ica_name
     return scores->shows_person && tree->themes[tree->names[name].theme].is_things;
 }
 
-/* The other names of the best breed's theme are raised to within BREED_LEAD of
+/* The other names of the best breed's theme are raised to within ICA_CLEAR_LEAD of
  * it; lowering it instead would turn Chihuahuas into foxes. */
 void ica_keep_best_breed(const struct ica_name_columns *columns, double logits[])
 {
@@ -175,8 +173,8 @@ void ica_keep_best_breed(const struct ica_name_columns *columns, double logits[]
     for (size_t i = 0; i < columns->tree->n_everyday; i++) {
         gap = columns->themes[i] == theme ? fmin(gap, breed.logit - logits[i]) : gap;
     }
-    for (size_t i = 0; i < columns->tree->n_everyday && gap > BREED_LEAD; i++) {
-        logits[i] += columns->themes[i] == theme ? gap - BREED_LEAD : 0;
+    for (size_t i = 0; i < columns->tree->n_everyday && gap > ICA_CLEAR_LEAD; i++) {
+        logits[i] += columns->themes[i] == theme ? gap - ICA_CLEAR_LEAD : 0;
     }
     logits[breed.name] = breed.logit;
 }
@@ -279,7 +277,7 @@ double ica_people_prior(const struct ica_name_tree *tree, const struct ica_name 
 
 /* Text prompts are poor at telling whether anybody is there: an empty slope matches "people on a
  * snowy mountain", and a boy with a snake "pythons". So a trained classifier adds its log-odds to
- * the logits, and decides alone where it is sure. It is not trusted that far with pets, whose play
+ * the logits, and may decide alone. It is not trusted that far with pets, whose play
  * it takes for sport. */
 static void detect_people(const struct ica_scoring *scoring, const struct ica_name_columns *columns,
                           size_t row, const float *embedding, double logits[],
@@ -294,7 +292,7 @@ static void detect_people(const struct ica_scoring *scoring, const struct ica_na
     list_names(scoring, row, logits, columns->n, out);
     const struct subjects subjects = weigh_subjects(tree, out);
     out->shows_person =
-        subjects.people >= PERSON_SHARE || (odds >= PERSON_ODDS && subjects.pets < PET_SHARE);
+        subjects.people >= PERSON_SHARE || (odds > 0 && subjects.pets < ICA_MAIN_SUPPORT);
     if (out->shows_person) {
         list_names(scoring, row, logits, columns->n, out);
     }

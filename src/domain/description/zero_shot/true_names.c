@@ -16,18 +16,16 @@
 #include <string.h>
 
 #include "base/top_k.h"
+#include "domain/description/thresholds.h"
 
-#define MIN_FIT        0.2  /* a member agrees with this support, relative to its best name's */
 #define MIN_CHANCE     0.3  /* a likelier parent wins unless it says much less */
 #define GUESS_REWARD   0.25 /* for a name that is more likely false than true */
 #define WHOLE_WEIGHT   6    /* the weight of the mean embedding, per member in it */
 #define SMOOTHING      0.01 /* keeps the log-odds of a share finite */
 #define CONTRAST_POWER 0.4
 #define SCENE_WEIGHT   0.4  /* people would rather name a group's activity than its setting */
-#define BREED_WEIGHT   2.0  /* an image's scores limit the lead of its breed */
-#define RARE_REWARD    1.5  /* a species or model, over its parent; not for one photo or a pet */
+#define SPECIES_WEIGHT 1.5  /* a breed, species or model over its parent; not for one photo */
 #define MIN_PART       0.25 /* the share of the members that each of two names needs for itself */
-#define PAIR_REWARD    0.8
 
 /* A logistic regression on ica_name_features(), from tools/training/fit_names.py: for SigLIP's
  * embeddings, and for estimates of them. */
@@ -71,7 +69,7 @@ static void pool_evidence(struct ica_name_tester *tester, const struct ica_teste
         float *share = &mean->of[mean->names[i]];
         const struct ica_name *name = &names[mean->names[i]];
         bool is_breed = name->is_pet && name->level == ICA_CONCEPT_BREED && members->n > 1;
-        double weight = is_breed ? BREED_WEIGHT : name->subject != ICA_NO_NAME ? SCENE_WEIGHT : 1;
+        double weight = is_breed ? SPECIES_WEIGHT : name->subject != ICA_NO_NAME ? SCENE_WEIGHT : 1;
         *share = (float)pow((double)*share / fit * weight, 2 - 1 / members->n_different);
         total += (double)*share;
     }
@@ -101,7 +99,7 @@ static void find_agreeing(struct ica_name_tester *tester, const struct ica_teste
         tester->agreeing[tester->group.names[i]] = 0;
     }
     for (size_t m = 0; m < members->n; m++) {
-        double least = MIN_FIT * (double)ica_best_share(members->scores[m]);
+        double least = ICA_PLAUSIBLE_FIT * (double)ica_best_share(members->scores[m]);
         ica_support_of_image(&tester->image, tester->tree, members->scores[m]);
         for (size_t i = 0; i < tester->image.n; i++) {
             uint16_t name = tester->image.names[i];
@@ -185,7 +183,7 @@ static struct ica_candidate weigh(const struct ica_name_tester *tester,
     bool fits_most = 2 * (size_t)__builtin_popcount(tester->agreeing[name]) > members->n;
     return judge(tester, members,
                  (struct ica_candidate){name, ICA_NO_NAME, fits_most, .support = support},
-                 (double)entry->reward * (earns_more ? RARE_REWARD : 1) * contrast);
+                 (double)entry->reward * (earns_more ? SPECIES_WEIGHT : 1) * contrast);
 }
 
 static bool is_part(uint32_t members, size_t n)
@@ -225,9 +223,9 @@ static struct ica_candidate find_pair(const struct ica_name_tester *tester,
             __builtin_popcount(of_a | of_b) >= (1 - MIN_PART) * (double)n_members) {
             double support = fmin(1, a->support + b->support);
             double value = a->support * a->worth / a->chance + b->support * b->worth / b->chance;
-            const struct ica_candidate pair = judge(
-                tester, members, (struct ica_candidate){a->name, b->name, true, .support = support},
-                PAIR_REWARD * value);
+            const struct ica_candidate pair =
+                judge(tester, members,
+                      (struct ica_candidate){a->name, b->name, true, .support = support}, value);
             best = ica_candidates_best_first(&pair, &best) < 0 ? pair : best;
         }
     }
