@@ -57,6 +57,7 @@ static void test_only_agreed_words_before_the_noun_stay(void **state)
         {"ice cream cones",
          {"an ice cream cone held in a hand", "an ice cream cone held by a boy"}},
         {"temples", {"a large, ancient temple", "a large, ruined temple made of stone"}},
+        {"roads", {"a dark, foggy, quiet road", "a foggy, wet road, which bends"}},
         {"cheese", {"a piece of cheese", "pieces of cheese"}},
     };
     check(examples, ICA_ARRAY_LEN(examples));

@@ -101,17 +101,18 @@ struct caption {
     size_t first, end; /* the words of its subject */
 };
 
+/* Adjectives may be joined: "a black and white cat", "a foggy, quiet road". */
 static bool continues_subject(const struct caption *caption, size_t i)
 {
     const char *word = caption->words[i];
-    if (i == caption->first) {
-        return !strchr(STOPS, *word) && !ica_word_is_listed(word, links);
-    }
-    if (*word == ',' || strcmp(word, "and") == 0) { /* "a black and white cat" */
-        return ica_word_is_listed(caption->words[i - 1], adjectives);
+    bool is_first = i == caption->first;
+    if (!is_first && (*word == ',' || strcmp(word, "and") == 0)) {
+        bool may_join = *word == ',' || ica_word_is_listed(caption->words[i - 1], adjectives);
+        return may_join && continues_subject(caption, i + 1);
     }
     return !strchr(STOPS, *word) && !ica_word_is_listed(word, links) &&
-           !ica_word_is_listed(word, determiners) && !is_verb(word, caption->words[i + 1]);
+           !ica_word_is_listed(word, determiners) &&
+           (is_first || !is_verb(word, caption->words[i + 1]));
 }
 
 /* Words beyond the maximum are ignored, and overlong words are cut. */
@@ -159,8 +160,7 @@ static size_t propose(const struct caption captions[], size_t n, const struct ca
 {
     const char *noun = own->end > own->first ? own->words[own->end - 1] : "";
     unsigned voters = find_voters(captions, n, noun);
-    if (!*noun || *noun == ',' || ica_word_is_listed(noun, adjectives) ||
-        ica_word_is_listed(noun, people)) {
+    if (!*noun || ica_word_is_listed(noun, adjectives) || ica_word_is_listed(noun, people)) {
         return 0;
     }
     size_t first = own->end - 1;
