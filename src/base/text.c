@@ -9,8 +9,6 @@
 #include <strings.h>
 #include <utf8proc.h>
 
-#include "base/memory.h"
-
 #define REPLACEMENT       "\xEF\xBF\xBD" /* U+FFFD */
 #define REPLACEMENT_BYTES 3
 
@@ -241,24 +239,6 @@ void ica_texts_free(char **texts, size_t n)
         free(texts[i]);
     }
     free((void *)texts);
-}
-
-enum ica_status ica_text_list_add(struct ica_text_list *list, const char *text,
-                                  struct ica_error *err)
-{
-    char *copy = ica_text_copy(text);
-    if (!copy || !ICA_RESERVE(list->items, list->capacity, list->n + 1)) {
-        free(copy);
-        return ica_error_nomem(err, "a list");
-    }
-    list->items[list->n++] = copy;
-    return ICA_OK;
-}
-
-void ica_text_list_clear(struct ica_text_list *list)
-{
-    ica_texts_free(list->items, list->n);
-    *list = (struct ica_text_list){0};
 }
 
 bool ica_text_starts_with(const char *text, const char *start)

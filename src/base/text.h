@@ -15,7 +15,7 @@ char *ica_text_copy(const char *text);
 /* Free the first `n` texts and their array, which may be NULL. */
 void ica_texts_free(char **texts, size_t n);
 
-/* Starts all zero. */
+/* A growing list (text_list.c). Starts all zero. */
 struct ica_text_list {
     char **items; /* owned */
     size_t n;

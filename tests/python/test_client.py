@@ -3,8 +3,8 @@
 import datetime
 import json
 import pathlib
-import socket
 import shutil
+import socket
 import subprocess
 import sys
 import tempfile

@@ -153,7 +153,7 @@ struct ica_http_image_upload {
     struct ica_buffer content;
     struct ica_sent_sidecar sidecar; /* belongs to the next image */
     struct batch batch;
-    struct ica_http_urls urls;
+    struct ica_text_list urls;
 };
 
 /* ---- Parts ----------------------------------------------------------------------------------- */
@@ -289,7 +289,7 @@ static enum ica_status fetch_images(struct ica_http_image_upload *upload, struct
 {
     const struct ica_http_config *config = &upload->request->service->config;
     const struct ica_fetch fetch = {
-        .urls = upload->urls.urls,
+        .urls = upload->urls.items,
         .n_urls = upload->urls.n,
         .max_bytes = config->max_file_bytes,
         .context = upload,
@@ -386,7 +386,7 @@ void ica_http_images_close(struct ica_http_image_upload *upload)
     }
     ica_multipart_clear(&upload->parser);
     ica_http_memory_budget_leave(&upload->request->service->shared->budget, &upload->share);
-    ica_http_urls_clear(&upload->urls);
+    ica_text_list_clear(&upload->urls);
     ica_buffer_clear(&upload->name);
     ica_buffer_clear(&upload->content);
     batch_clear(&upload->batch);

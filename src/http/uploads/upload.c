@@ -197,7 +197,7 @@ void ica_http_upload_close(struct ica_http_upload *upload)
     ica_run_close(upload->run);
     ica_http_memory_budget_leave(&upload->service->shared->budget, &upload->share);
     ica_file_spool_close(&upload->kept);
-    ica_http_urls_clear(&upload->urls);
+    ica_text_list_clear(&upload->urls);
     ica_multipart_clear(&upload->parser);
     ica_buffer_clear(&upload->name);
     ica_buffer_clear(&upload->file);

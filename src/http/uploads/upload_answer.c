@@ -53,7 +53,7 @@ static enum ica_status on_fetched(void *context, const char *url, struct ica_buf
 static enum ica_status fetch_urls(struct ica_http_upload *upload, struct ica_error *err)
 {
     const struct ica_fetch fetch = {
-        .urls = upload->urls.urls,
+        .urls = upload->urls.items,
         .n_urls = upload->urls.n,
         .max_bytes = upload->service->config.max_file_bytes,
         .context = upload,

@@ -37,7 +37,7 @@ struct ica_http_upload {
     struct ica_http_share share; /* share of the image memory budget */
     struct ica_file_spool kept;  /* files that may be read again */
     bool keeps_all_files; /* the describer needs the pixels; else only HEIC and AVIF are spooled */
-    struct ica_http_urls urls; /* images to download */
+    struct ica_text_list urls; /* images to download */
     size_t fetched_bytes;      /* bytes of downloads in flight */
     uint64_t taken_bytes;      /* bytes of finished downloads */
     /* The limit or field that caused the last failure */

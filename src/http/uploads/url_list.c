@@ -2,8 +2,9 @@
 /* Collects the image URLs that an upload form lists in place of files. */
 #include "http/uploads/url_list.h"
 
+#include <stdlib.h>
+
 #include "base/memory.h"
-#include "base/text.h"
 
 enum ica_status ica_http_url_append(struct ica_buffer *url, const uint8_t *bytes, size_t size,
                                     struct ica_error *err)
@@ -11,7 +12,7 @@ enum ica_status ica_http_url_append(struct ica_buffer *url, const uint8_t *bytes
     return ica_buffer_append(url, bytes, ica_size_min(size, ICA_MAX_URL + 1 - url->size), err);
 }
 
-enum ica_status ica_http_urls_add(struct ica_http_urls *urls, const struct ica_http_config *config,
+enum ica_status ica_http_urls_add(struct ica_text_list *urls, const struct ica_http_config *config,
                                   const struct ica_buffer *url, struct ica_error *err)
 {
     if (!config->fetcher) {
@@ -23,18 +24,9 @@ enum ica_status ica_http_urls_add(struct ica_http_urls *urls, const struct ica_h
         return ica_error_set(err, ICA_EINVALID, "An image URL must have 1 to %d bytes.",
                              ICA_MAX_URL);
     }
-    bool has_room = ica_array_reserve((void **)&urls->urls, &urls->capacity, urls->n + 1,
-                                      ICA_MAX_IMAGES, sizeof *urls->urls);
-    char *copy = has_room ? ica_text_copy_utf8(ica_buffer_text(url), url->size) : NULL;
-    if (!copy) {
-        return ica_error_nomem(err, "an address");
-    }
-    urls->urls[urls->n++] = copy;
-    return ICA_OK;
-}
-
-void ica_http_urls_clear(struct ica_http_urls *urls)
-{
-    ica_texts_free(urls->urls, urls->n);
-    *urls = (struct ica_http_urls){0};
+    char *valid = ica_text_copy_utf8(ica_buffer_text(url), url->size);
+    enum ica_status status =
+        valid ? ica_text_list_add(urls, valid, err) : ica_error_nomem(err, "an address");
+    free(valid);
+    return status;
 }

@@ -7,14 +7,8 @@
 #include <stdint.h>
 
 #include "base/buffer.h"
+#include "base/text.h"
 #include "http/server/config.h"
-
-/* Starts all zero. */
-struct ica_http_urls {
-    char **urls; /* owned, including the strings */
-    size_t n;
-    size_t capacity;
-};
 
 /* Append the next bytes of a URL. An overlong URL is truncated just past the limit, so that it can
  * still be detected. Fails with ICA_ENOMEM. */
@@ -22,10 +16,8 @@ enum ica_status ica_http_url_append(struct ica_buffer *url, const uint8_t *bytes
                                     struct ica_error *err) ICA_MUST_CHECK;
 
 /* Add a URL. Fails with ICA_EINVALID (fetching is disabled, or it is not a URL) or ICA_ENOMEM. */
-enum ica_status ica_http_urls_add(struct ica_http_urls *urls, const struct ica_http_config *config,
+enum ica_status ica_http_urls_add(struct ica_text_list *urls, const struct ica_http_config *config,
                                   const struct ica_buffer *url,
                                   struct ica_error *err) ICA_MUST_CHECK;
-
-void ica_http_urls_clear(struct ica_http_urls *urls);
 
 #endif
