@@ -304,8 +304,12 @@ class Walk:
         state, present, equal = self.history[-1], self.images.keys(), self.test.assertEqual
         equal({number for number, image in self.listed().items() if image["hidden"]}, state.hidden & present, "hidden")
         equal(set(self.listed("&favourite=true")), state.favourites & present, "favourites")
-        equal({name: set(self.listed(f"&album={album}")) for name, album in self.albums().items()},
-              {name: images & present - state.hidden for name, images in state.albums.items()})
+        albums = self.albums()
+        equal({name: set(self.listed(f"&album={album}")) for name, album in albums.items()},
+              {name: images & present for name, images in state.albums.items()})
+        for name, album in albums.items():
+            shown = {image["id"] for image in self.get(f"/images?limit=1000&album={album}")["images"]}
+            equal(shown, state.albums[name] & present - state.hidden, name)
         labels = {row["image"]: row["label"] for row in self.get("/dataset")["images"]}
         for image in state.classes.keys() & present - state.hidden - state.aside.keys():
             self.test.assertIn(labels[image], state.classes[image], image)
