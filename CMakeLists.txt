@@ -1,9 +1,13 @@
 # Image Cluster AI: one native program. `cmake --list-presets` shows the ways to build it.
-cmake_minimum_required(VERSION 3.22)
+cmake_minimum_required(VERSION 4.4)
 project(image-cluster-ai VERSION 0.7.0 LANGUAGES C
         DESCRIPTION "Offline image clustering and semantic search for photo libraries and datasets")
 
-set(CMAKE_C_STANDARD 17)
+if(NOT CMAKE_C_COMPILER_ID STREQUAL Clang AND CMAKE_C_COMPILER_VERSION VERSION_LESS 16
+   OR CMAKE_C_COMPILER_ID STREQUAL Clang AND CMAKE_C_COMPILER_VERSION VERSION_LESS 22)
+  message(FATAL_ERROR "The program needs GCC 16 or clang 22, or newer. ${CMAKE_C_COMPILER} is ${CMAKE_C_COMPILER_VERSION}.")
+endif()
+set(CMAKE_C_STANDARD 23)
 set(CMAKE_C_STANDARD_REQUIRED ON)
 set(CMAKE_C_EXTENSIONS OFF)
 set(CMAKE_EXPORT_COMPILE_COMMANDS ON)

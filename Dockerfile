@@ -28,6 +28,8 @@ COPY data/ data/
 COPY web/ web/
 COPY include/ include/
 COPY src/ src/
+# Debian's own compiler and CMake are too old, so the set-up has brought newer ones.
+ENV PATH=/src/deps/compiler/bin:/src/deps/cmake/bin:$PATH
 RUN cmake --preset release \
     && cmake --build --preset release \
     && cmake --install build/release --prefix /opt/image-cluster-ai --strip

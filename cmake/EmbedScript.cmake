@@ -2,26 +2,22 @@
 # names and timestamps, so the output is reproducible.
 set(rows "")
 set(index 0)
-set(packed ${OUT}.gz)
 
-file(WRITE ${OUT} "/* Made by cmake/EmbedScript.cmake. */\n#include \"http/routes/embedded.h\"\n\n"
-     "#pragma GCC diagnostic ignored \"-Woverlength-strings\"\n\n")
+file(MAKE_DIRECTORY ${OUT}.packed)
+file(WRITE ${OUT} "/* Made by cmake/EmbedScript.cmake. */\n#include \"http/routes/embedded.h\"\n\n")
 
-# Add `static const unsigned char NAME[]` with the content of `path`, as a string.
+# Add `static const unsigned char NAME[]` with the content of `path`, and a zero after it. The hash makes the source
+# change with the file, for compiler caches that do not follow #embed.
 function(append_array name path)
-  execute_process(COMMAND od -An -v -tx1 ${path} OUTPUT_VARIABLE bytes COMMAND_ERROR_IS_FATAL ANY)
-  string(REPLACE " " "\\x" bytes "${bytes}")
-  string(REPLACE "\n" "\"\n\"" bytes "${bytes}")
-  file(APPEND ${OUT} "static const unsigned char ${name}[] =\n\"${bytes}\";\n")
+  file(SHA256 ${path} hash)
+  file(APPEND ${OUT} "static const unsigned char ${name}[] = { /* ${hash} */\n#embed \"${path}\" suffix(,)\n0};\n")
 endfunction()
 
 foreach(file IN LISTS FILES)
   set(path ${FOLDER}/${file})
+  set(packed ${OUT}.packed/${index}.gz)
   append_array(file_${index} ${path})
-  execute_process(COMMAND ${GZIP} -9nc ${path} OUTPUT_FILE ${packed} RESULT_VARIABLE failed)
-  if(failed)
-    message(FATAL_ERROR "${GZIP} cannot compress ${path}.")
-  endif()
+  execute_process(COMMAND ${GZIP} -9nc ${path} OUTPUT_FILE ${packed} COMMAND_ERROR_IS_FATAL ANY)
   file(SIZE ${path} size)
   file(SIZE ${packed} packed_size)
   set(twin "0, 0")
@@ -32,5 +28,4 @@ foreach(file IN LISTS FILES)
   string(APPEND rows "    {\"${file}\", {file_${index}, sizeof file_${index} - 1}, {${twin}}},\n")
   math(EXPR index "${index} + 1")
 endforeach()
-file(REMOVE ${packed})
 file(APPEND ${OUT} "const struct ica_embedded_file ${ARRAY}[] = {\n${rows}    {0, {0, 0}, {0, 0}},\n};\n")

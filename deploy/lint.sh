@@ -17,7 +17,6 @@ max_exposure=20 # of systemd-analyze security, times ten
 lint=$root/build/lint
 unit=$root/deploy/image-cluster-ai.service
 findings=0
-PATH=$root/deps/node/bin:$PATH # the pinned Node.js
 
 install_linters() {
     mkdir -p "$lint"
@@ -26,8 +25,7 @@ install_linters() {
             "$lint/python/bin/pip" --quiet install "${python_linters[@]}" || true
     fi
     if [[ ! -x $lint/node_modules/.bin/dclint ]]; then
-        "$root/tools/setup.sh" node &&
-            npm install --silent --no-audit --no-fund --prefix "$lint" "${node_linters[@]}" || true
+        npm install --silent --no-audit --no-fund --prefix "$lint" "${node_linters[@]}" || true
     fi
 } >"$root/build/lint.log" 2>&1
 

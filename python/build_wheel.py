@@ -2,6 +2,7 @@
 """The PEP 517 build backend: fetches the dependencies, runs scikit-build-core, then bundles the linked libraries into
 the wheel."""
 
+import os
 import pathlib
 import shutil
 import subprocess
@@ -21,6 +22,8 @@ prepare_metadata_for_build_wheel = build.prepare_metadata_for_build_wheel
 
 def build_wheel(folder: str, settings: dict[str, Any] | None = None, metadata: str | None = None) -> str:
     subprocess.run([ROOT / "tools/setup.sh", "run"], check=True)
+    if (compiler := ROOT / "deps/compiler/bin/cc").exists():  # the machine's own is too old
+        os.environ.setdefault("CC", str(compiler))
     with tempfile.TemporaryDirectory() as scratch:
         plain = pathlib.Path(scratch, build.build_wheel(scratch, settings, metadata))
         repaired = pathlib.Path(scratch, "repaired")

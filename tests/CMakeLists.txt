@@ -1,9 +1,8 @@
 # Tests: unit (domain alone), contract (each port, every adapter), integration (the real program).
 # Exit status 77 means skipped. The test presets of CMakePresets.json choose among the tests by their labels.
 pkg_check_modules(cmocka REQUIRED IMPORTED_TARGET cmocka)
-find_package(Python3 REQUIRED COMPONENTS Interpreter)
 # The interpreter itself: a version manager's shim is a shell script, which takes longer to start than Python.
-execute_process(COMMAND ${Python3_EXECUTABLE} -c "import sys; print(sys.executable, end='')"
+execute_process(COMMAND python3 -c "import sys; print(sys.executable, end='')" WORKING_DIRECTORY ${PROJECT_SOURCE_DIR}
   OUTPUT_VARIABLE ICA_PYTHON COMMAND_ERROR_IS_FATAL ANY)
 
 # The tests' own code compiles in half the time, and runs as fast: the work is done in src/.

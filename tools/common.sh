@@ -4,6 +4,8 @@
 # so that standard output stays the program's own.
 
 root=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
+# What tools/setup.sh brings where the machine's own compiler, CMake, Python or Node.js is too old.
+PATH=$root/deps/compiler/bin:$root/deps/cmake/bin:$root/deps/runtimes/bin:$PATH
 
 say() {
     printf '%s\n' "$*" >&2

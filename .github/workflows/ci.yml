@@ -27,10 +27,13 @@ jobs:
     env:
       CCACHE_MAXSIZE: 500M
     steps:
-      - run: apt-get update && apt-get install -y --no-install-recommends ca-certificates zstd # for the caches
+      - run: apt-get update && apt-get install -y --no-install-recommends bzip2 ca-certificates zstd # to unpack micromamba and the caches
       - uses: actions/checkout@v5
         with:
           persist-credentials: false
+      - uses: mamba-org/setup-micromamba@v2 # the set-up fetches Python, Node.js and servers with it
+        with:
+          init-shell: none
       - name: Cache of what the set-up and the tests download
         uses: actions/cache@v5
         with:

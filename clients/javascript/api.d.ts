@@ -1093,6 +1093,7 @@ export interface components {
              */
             back?: boolean;
         };
+        /** @description How many photos have been moved, and which files could not be. */
         MoveOutcome: {
             /** @description How many photos were moved, not counting their related files. */
             photos: number;

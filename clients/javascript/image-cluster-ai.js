@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// A client of the HTTP API for browsers and Node.js 18 or newer. Methods resolve to the server's
+// A client of the HTTP API for browsers and Node.js 26 or newer. Methods resolve to the server's
 // responses, which are typed in api.d.ts and documented at the server's /docs.
 
 /** @import * as api from "./api.js" */

@@ -163,7 +163,7 @@ def prove_sme(report: Report, home: pathlib.Path) -> None:
 
 
 def prove_arm64(report: Report) -> None:
-    if not all(map(shutil.which, ("aarch64-linux-gnu-g++", "qemu-aarch64", "cmake", "ninja"))):
+    if not all(map(shutil.which, ("clang-22", "aarch64-linux-gnu-g++", "qemu-aarch64", "cmake", "ninja"))):
         raise roots.CannotProve("arm64 needs the packages g++-aarch64-linux-gnu and qemu-user, and tools/setup.sh")
     build(report)
     helpers = {path.name for path in (BUILD / "libexec/image-cluster-ai").iterdir()}

@@ -4,7 +4,6 @@
 #include "base/base64.h"
 
 #include <nettle/base64.h>
-#include <stdbool.h>
 #include <string.h>
 
 #define GROUPS_PER_BLOCK 256 /* a group is 4 characters, which decode to 3 bytes */

@@ -3,8 +3,6 @@
 #ifndef ICA_BASE_CHOICE_H
 #define ICA_BASE_CHOICE_H
 
-#include <stdbool.h>
-
 /* ---- One choice (choice.c) ---- */
 
 /* A table ends with an entry whose name is NULL. */

@@ -5,8 +5,6 @@
 #ifndef ICA_BASE_CSV_FIELD_H
 #define ICA_BASE_CSV_FIELD_H
 
-#include <stdbool.h>
-
 #include "base/buffer.h"
 
 /* Whether the text needs the apostrophe that guards against formulas. */

@@ -4,7 +4,6 @@
 #define ICA_BASE_DEADLINE_H
 
 #include <pthread.h>
-#include <stdbool.h>
 #include <time.h>
 
 /* Seconds since an arbitrary origin. */

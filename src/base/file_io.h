@@ -3,7 +3,6 @@
 #ifndef ICA_BASE_FILE_IO_H
 #define ICA_BASE_FILE_IO_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #include "base/buffer.h"

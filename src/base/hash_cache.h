@@ -6,7 +6,6 @@
 #ifndef ICA_BASE_HASH_CACHE_H
 #define ICA_BASE_HASH_CACHE_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "base/error.h"

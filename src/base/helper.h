@@ -6,7 +6,6 @@
 #define ICA_BASE_HELPER_H
 
 #include <limits.h>
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 #include <sys/types.h>

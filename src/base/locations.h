@@ -4,7 +4,6 @@
 #define ICA_BASE_LOCATIONS_H
 
 #include <limits.h>
-#include <stdbool.h>
 #include <stddef.h>
 #include <sys/types.h>
 

@@ -5,7 +5,6 @@
 #ifndef ICA_BASE_LOCKED_FILES_H
 #define ICA_BASE_LOCKED_FILES_H
 
-#include <stdbool.h>
 #include <sys/stat.h>
 
 /* Embedded in the owner of a database; starts all zero. */

@@ -5,7 +5,6 @@
 #define ICA_BASE_LOG_H
 
 #include <stdatomic.h>
-#include <stdbool.h>
 
 enum ica_log_level {
     ICA_LOG_UNSET,

@@ -3,7 +3,6 @@
 #ifndef ICA_BASE_NETWORK_ADDRESS_H
 #define ICA_BASE_NETWORK_ADDRESS_H
 
-#include <stdbool.h>
 #include <sys/socket.h>
 
 /* Whether a URL's host, as libcurl returns it, is a loopback host: "localhost" and its subdomains

@@ -5,7 +5,6 @@
 #ifndef ICA_BASE_OPTION_H
 #define ICA_BASE_OPTION_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #include "base/choice.h"

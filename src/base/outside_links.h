@@ -8,8 +8,6 @@
 #ifndef ICA_BASE_OUTSIDE_LINKS_H
 #define ICA_BASE_OUTSIDE_LINKS_H
 
-#include <stdbool.h>
-
 #include "base/error.h"
 
 /* Whether every folder in the list is absolute. */

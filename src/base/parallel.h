@@ -4,7 +4,6 @@
 #ifndef ICA_BASE_PARALLEL_H
 #define ICA_BASE_PARALLEL_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 /* Runs parallel loops; implemented by an adapter. A NULL pointer means the calling thread. */

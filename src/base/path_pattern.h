@@ -8,7 +8,6 @@
 #ifndef ICA_BASE_PATH_PATTERN_H
 #define ICA_BASE_PATH_PATTERN_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #define ICA_MAX_PATH_PATTERNS 256

@@ -3,8 +3,6 @@
 #ifndef ICA_BASE_PERCENT_ENCODING_H
 #define ICA_BASE_PERCENT_ENCODING_H
 
-#include <stdbool.h>
-
 #include "base/buffer.h"
 
 /* Append `text`, with every byte but RFC 3986's unreserved characters as "%XX". A path keeps its

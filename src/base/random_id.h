@@ -3,8 +3,6 @@
 #ifndef ICA_BASE_RANDOM_ID_H
 #define ICA_BASE_RANDOM_ID_H
 
-#include <stdbool.h>
-
 #include "base/error.h"
 
 #define ICA_RANDOM_ID_SIZE     17 /* 16 hex digits and the final 0 */

@@ -4,7 +4,6 @@
 #ifndef ICA_BASE_SCRATCH_H
 #define ICA_BASE_SCRATCH_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 /* Begins as {0}. */

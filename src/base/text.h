@@ -3,7 +3,6 @@
 #ifndef ICA_BASE_TEXT_H
 #define ICA_BASE_TEXT_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

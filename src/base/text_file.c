@@ -2,7 +2,6 @@
 /* Reads user-edited text files, in the encodings of encoding.h and with any line ending. */
 #include "base/text_file.h"
 
-#include <stdbool.h>
 #include <stdlib.h>
 #include <string.h>
 

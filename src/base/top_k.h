@@ -3,7 +3,6 @@
 #ifndef ICA_BASE_TOP_K_H
 #define ICA_BASE_TOP_K_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 struct ica_top_k {

@@ -15,7 +15,7 @@
 
 static const char digits[] = "0123456789abcdef";
 
-static _Thread_local const struct ica_trace *current;
+static thread_local const struct ica_trace *current;
 
 /* Copy `size - 1` digits that end in a dash; false if there are more or fewer, or all are 0. */
 static bool read_id(const char *text, char *id, size_t size)

@@ -4,8 +4,6 @@
 #ifndef ICA_BASE_TRACE_H
 #define ICA_BASE_TRACE_H
 
-#include <stdbool.h>
-
 #define ICA_TRACE_ID_SIZE    33 /* 32 hex digits and the final 0 */
 #define ICA_SPAN_ID_SIZE     17
 #define ICA_TRACEPARENT_SIZE 56

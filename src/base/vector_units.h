@@ -6,14 +6,9 @@
 #ifndef ICA_BASE_VECTOR_UNITS_H
 #define ICA_BASE_VECTOR_UNITS_H
 
-#if defined(__x86_64__) && defined(__gnu_linux__) && !defined(__SANITIZE_THREAD__) &&              \
-    !defined(__SANITIZE_ADDRESS__) && !defined(__clang__)
-#if __GNUC__ >= 12
+#if defined(__x86_64__) && !defined(__SANITIZE_THREAD__) && !defined(__SANITIZE_ADDRESS__)
 #define EVERY_VECTOR_UNIT                                                                          \
     __attribute__((target_clones("default", "arch=x86-64-v3", "arch=x86-64-v4")))
-#else /* older versions cannot choose by these levels at run time */
-#define EVERY_VECTOR_UNIT __attribute__((target_clones("default", "avx2", "avx512f")))
-#endif
 #else
 #define EVERY_VECTOR_UNIT __attribute__((no_sanitize("thread")))
 #endif

@@ -3,7 +3,6 @@
 #ifndef ICA_BASE_WORD_LIST_H
 #define ICA_BASE_WORD_LIST_H
 
-#include <stdbool.h>
 #include <string.h>
 #include <strings.h>
 

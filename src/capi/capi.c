@@ -2,7 +2,7 @@
 /* The C API's version, and the error and progress reporting that its functions share. */
 #include "capi/capi.h"
 
-_Static_assert(sizeof((struct icai_error *)0)->text == ICA_MAX_ERROR_TEXT, "any sentence fits");
+static_assert(sizeof((struct icai_error *)0)->text == ICA_MAX_ERROR_TEXT, "any sentence fits");
 
 const char *icai_version(void)
 {

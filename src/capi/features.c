@@ -11,7 +11,7 @@
 /* limit for one image's details or miniature (a tiny copy for comparing near-duplicates) */
 #define MAX_STORED_BYTES ((size_t)64 << 20)
 
-_Static_assert(ICAI_N_QUALITY_SCORES == ICA_FAULT_FOREIGN, "all that depend on the image alone");
+static_assert(ICAI_N_QUALITY_SCORES == ICA_FAULT_FOREIGN, "all that depend on the image alone");
 
 struct visitor {
     icai_features_visit *visit;

@@ -49,9 +49,9 @@ struct miniature {
     int8_t colours[2][ICA_MINIATURE_COLOURS][ICA_MINIATURE_COLOURS];
 };
 
-_Static_assert(__BYTE_ORDER__ == __ORDER_LITTLE_ENDIAN__, "the structs are stored as they are");
-_Static_assert(sizeof(struct details) == 328 && sizeof(struct miniature) == 40,
-               "no padding, and a new layout needs a new format number");
+static_assert(__BYTE_ORDER__ == __ORDER_LITTLE_ENDIAN__, "the structs are stored as they are");
+static_assert(sizeof(struct details) == 328 && sizeof(struct miniature) == 40,
+              "no padding, and a new layout needs a new format number");
 
 static uint32_t checksum(uint32_t before, const void *bytes, size_t size)
 {

@@ -4,8 +4,6 @@
 #ifndef ICA_CLI_COMMAND_TABLE_H
 #define ICA_CLI_COMMAND_TABLE_H
 
-#include <stdbool.h>
-
 #include "cli/settings.h"
 
 #define ICA_MAX_USAGES         2

@@ -115,7 +115,7 @@ static json_t *list_concept(const struct ica_own_concept *concept, struct ica_wr
     ica_write(out, "  %8zu  %9.3f  %s\n", concept->n_examples, concept->threshold,
               concept->model_name);
     return json_pack("{s:o, s:I, s:f, s:o}", "name", ica_json_text(concept->name), "examples",
-                     (json_int_t) concept->n_examples, "threshold", (double)concept->threshold,
+                     (json_int_t)concept->n_examples, "threshold", (double)concept->threshold,
                      "model", ica_json_text(concept->model_name));
 }
 

@@ -3,7 +3,6 @@
 #ifndef ICA_CLI_CONSOLE_H
 #define ICA_CLI_CONSOLE_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdio.h>
 

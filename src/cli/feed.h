@@ -3,7 +3,6 @@
 #ifndef ICA_CLI_FEED_H
 #define ICA_CLI_FEED_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #include "application/runs/cluster_images.h"

@@ -7,7 +7,6 @@
 #ifndef ICA_CLI_FOLDERS_H
 #define ICA_CLI_FOLDERS_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #include "base/error.h"

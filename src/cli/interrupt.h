@@ -3,8 +3,6 @@
 #ifndef ICA_CLI_INTERRUPT_H
 #define ICA_CLI_INTERRUPT_H
 
-#include <stdbool.h>
-
 #include "base/parallel.h"
 
 /* Install handlers for SIGINT and SIGTERM. */

@@ -3,7 +3,6 @@
 #ifndef ICA_CLI_OPTION_H
 #define ICA_CLI_OPTION_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #include "base/error.h"

@@ -4,7 +4,6 @@
 #ifndef ICA_CLI_PROGRESS_H
 #define ICA_CLI_PROGRESS_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #include "base/parallel.h"

@@ -3,7 +3,6 @@
 #ifndef ICA_CLI_PROGRESS_LINE_H
 #define ICA_CLI_PROGRESS_LINE_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #define ICA_PROGRESS_REDRAW_S 0.1

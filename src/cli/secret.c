@@ -2,7 +2,6 @@
 /* Reads an API key from a file or an environment variable. */
 #include "cli/secret.h"
 
-#include <stdbool.h>
 #include <stdlib.h>
 #include <string.h>
 

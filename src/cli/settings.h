@@ -4,7 +4,6 @@
 #ifndef ICA_CLI_SETTINGS_H
 #define ICA_CLI_SETTINGS_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -2,7 +2,6 @@
 /* Validates the location of the collection store, which must be a folder or a database URL. */
 #include "cli/store_location.h"
 
-#include <stdbool.h>
 #include <string.h>
 #include <sys/stat.h>
 

@@ -3,8 +3,6 @@
 #ifndef ICA_CLI_WSL_H
 #define ICA_CLI_WSL_H
 
-#include <stdbool.h>
-
 #include "base/scratch.h"
 
 /* "/mnt/c/Users" for "C:\Users" or "C:/Users", wherever that drive is mounted. NULL for any other

@@ -5,7 +5,6 @@
 #ifndef ICA_DOMAIN_MODEL_FINGERPRINT_H
 #define ICA_DOMAIN_MODEL_FINGERPRINT_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -7,20 +7,13 @@
  * OpenCLIP's tokenizer puts them there. */
 #include "domain/model_preset.h"
 
-#include <stdbool.h>
 #include <stdio.h>
 #include <string.h>
 #include <strings.h>
 
 /* Of values from 0 to 1, as the sources give them. */
-#define MEAN(r, g, b)                                                                              \
-    {                                                                                              \
-        (r) * 255.0F, (g)*255.0F, (b)*255.0F                                                       \
-    }
-#define SCALE(r, g, b)                                                                             \
-    {                                                                                              \
-        1 / ((r)*255.0F), 1 / ((g)*255.0F), 1 / ((b)*255.0F)                                       \
-    }
+#define MEAN(r, g, b)  {(r) * 255.0F, (g) * 255.0F, (b) * 255.0F}
+#define SCALE(r, g, b) {1 / ((r) * 255.0F), 1 / ((g) * 255.0F), 1 / ((b) * 255.0F)}
 
 #define IMAGENET_MEAN  MEAN(0.485F, 0.456F, 0.406F)
 #define IMAGENET_SCALE SCALE(0.229F, 0.224F, 0.225F)

@@ -4,7 +4,6 @@
 #ifndef ICA_DOMAIN_MODEL_PRESET_H
 #define ICA_DOMAIN_MODEL_PRESET_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #include "base/error.h"

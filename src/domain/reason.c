@@ -9,7 +9,6 @@
 #include <assert.h>
 #include <inttypes.h>
 #include <stdarg.h>
-#include <stdbool.h>
 #include <stdio.h>
 #include <string.h>
 
@@ -68,9 +67,7 @@ enum phrase {
 };
 
 #define IN(en, pt, es)                                                                             \
-    {                                                                                              \
-        [ICA_LANGUAGE_EN] = (en), [ICA_LANGUAGE_PT] = (pt), [ICA_LANGUAGE_ES] = (es)               \
-    }
+    {[ICA_LANGUAGE_EN] = (en), [ICA_LANGUAGE_PT] = (pt), [ICA_LANGUAGE_ES] = (es)}
 static_assert(ICA_LANGUAGE_COUNT == 3, "the phrases need another language");
 
 static const char *const phrases[N_PHRASES][ICA_LANGUAGE_COUNT] = {

@@ -4,7 +4,6 @@
 #ifndef ICA_DOMAIN_WEIGHT_ROWS_H
 #define ICA_DOMAIN_WEIGHT_ROWS_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #include "base/scratch.h"

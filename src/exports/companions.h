@@ -5,7 +5,6 @@
 #ifndef ICA_EXPORTS_COMPANIONS_H
 #define ICA_EXPORTS_COMPANIONS_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #include "base/error.h"
@@ -18,7 +17,7 @@ struct ica_companions {
         bool has_left;           /* moved away; set by ica_companions_forget() */
         struct ica_beside *json; /* an image's JSON file from Takeout, or NULL */
         size_t n_users;          /* how many remaining images share this JSON file */
-    } * items;                   /* sorted bytewise by path, so equal stems are adjacent */
+    } *items;                    /* sorted bytewise by path, so equal stems are adjacent */
     size_t n;
     size_t capacity;
 };

@@ -4,7 +4,6 @@
 #define ICA_EXPORTS_CONFINED_PATH_H
 
 #include <limits.h>
-#include <stdbool.h>
 
 #include "base/error.h"
 #include "domain/file_names/file_names.h"

@@ -4,8 +4,6 @@
 #ifndef ICA_EXPORTS_COPY_FILE_H
 #define ICA_EXPORTS_COPY_FILE_H
 
-#include <stdbool.h>
-
 #include "base/error.h"
 #include "base/parallel.h"
 

@@ -3,8 +3,6 @@
 #ifndef ICA_EXPORTS_COPY_NAMES_H
 #define ICA_EXPORTS_COPY_NAMES_H
 
-#include <stdbool.h>
-
 #include "base/error.h"
 #include "domain/file_names/file_names.h"
 #include "exports/companions.h"

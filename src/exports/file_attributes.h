@@ -5,7 +5,6 @@
 #ifndef ICA_EXPORTS_FILE_ATTRIBUTES_H
 #define ICA_EXPORTS_FILE_ATTRIBUTES_H
 
-#include <stdbool.h>
 #include <sys/stat.h>
 
 #include "base/error.h"

@@ -23,7 +23,7 @@ struct ica_video_files {
     struct ica_video_file {
         const char *path; /* borrowed from the list of found files */
         size_t event;     /* a cluster, or ICA_NO_EVENT */
-    } * items;            /* sorted by event, then by path */
+    } *items;             /* sorted by event, then by path */
     size_t n;
 };
 

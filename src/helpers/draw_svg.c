@@ -2,7 +2,6 @@
 /* Helper: renders an SVG to a PNG. No base URL is set, so librsvg follows no reference to other
  * files or to the network. */
 #include <math.h>
-#include <stdbool.h>
 
 #include <librsvg/rsvg.h>
 

@@ -5,7 +5,6 @@
 #ifndef ICA_PORTS_BLOB_STORE_H
 #define ICA_PORTS_BLOB_STORE_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

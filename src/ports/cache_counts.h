@@ -3,7 +3,6 @@
 #define ICA_PORTS_CACHE_COUNTS_H
 
 #include <stdatomic.h>
-#include <stdbool.h>
 
 /* Hit and miss counters of a cache. */
 struct ica_cache_counts {

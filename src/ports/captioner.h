@@ -4,7 +4,6 @@
 #ifndef ICA_PORTS_CAPTIONER_H
 #define ICA_PORTS_CAPTIONER_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <string.h>
 

@@ -4,8 +4,6 @@
 #ifndef ICA_PORTS_CHECKPOINT_H
 #define ICA_PORTS_CHECKPOINT_H
 
-#include <stdbool.h>
-
 #include "base/error.h"
 #include "base/parallel.h"
 #include "domain/model_package.h"

@@ -3,7 +3,6 @@
 #ifndef ICA_PORTS_CODEC_H
 #define ICA_PORTS_CODEC_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -7,7 +7,6 @@
 #ifndef ICA_PORTS_COLLECTION_STORE_H
 #define ICA_PORTS_COLLECTION_STORE_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

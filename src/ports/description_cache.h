@@ -3,8 +3,6 @@
 #ifndef ICA_PORTS_DESCRIPTION_CACHE_H
 #define ICA_PORTS_DESCRIPTION_CACHE_H
 
-#include <stdbool.h>
-
 #include "base/sha256.h"
 #include "domain/description/description.h"
 #include "ports/cache_counts.h"

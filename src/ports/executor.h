@@ -6,7 +6,6 @@
 #ifndef ICA_PORTS_EXECUTOR_H
 #define ICA_PORTS_EXECUTOR_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #include "base/error.h"

@@ -4,7 +4,6 @@
 #ifndef ICA_PORTS_FEATURE_CACHE_H
 #define ICA_PORTS_FEATURE_CACHE_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #include "base/file_io.h"

@@ -3,7 +3,6 @@
 #ifndef ICA_PORTS_FETCHER_H
 #define ICA_PORTS_FETCHER_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #include "base/buffer.h"

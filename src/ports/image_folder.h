@@ -4,7 +4,6 @@
 #ifndef ICA_PORTS_IMAGE_FOLDER_H
 #define ICA_PORTS_IMAGE_FOLDER_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 #include <stdlib.h>

@@ -11,7 +11,6 @@
 #ifndef ICA_PORTS_IMAGE_INDEX_H
 #define ICA_PORTS_IMAGE_INDEX_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

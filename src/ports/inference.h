@@ -5,7 +5,6 @@
 #ifndef ICA_PORTS_INFERENCE_H
 #define ICA_PORTS_INFERENCE_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 #include <string.h>

@@ -8,7 +8,6 @@
 #ifndef ICA_PORTS_JOB_STORE_H
 #define ICA_PORTS_JOB_STORE_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -4,7 +4,6 @@
 #ifndef ICA_PORTS_MODEL_CATALOGUE_H
 #define ICA_PORTS_MODEL_CATALOGUE_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <string.h>
 

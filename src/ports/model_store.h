@@ -5,8 +5,6 @@
 #ifndef ICA_PORTS_MODEL_STORE_H
 #define ICA_PORTS_MODEL_STORE_H
 
-#include <stdbool.h>
-
 #include "base/error.h"
 #include "base/parallel.h"
 #include "domain/model.h"

@@ -3,7 +3,6 @@
 #ifndef ICA_PORTS_PICTURES_H
 #define ICA_PORTS_PICTURES_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

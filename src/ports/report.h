@@ -3,7 +3,6 @@
 #ifndef ICA_PORTS_REPORT_H
 #define ICA_PORTS_REPORT_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <string.h>
 

@@ -3,7 +3,6 @@
 #ifndef ICA_PORTS_SIDECAR_H
 #define ICA_PORTS_SIDECAR_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

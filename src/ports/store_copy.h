@@ -3,7 +3,6 @@
 #ifndef ICA_PORTS_STORE_COPY_H
 #define ICA_PORTS_STORE_COPY_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "base/error.h"

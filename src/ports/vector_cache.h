@@ -3,7 +3,6 @@
 #ifndef ICA_PORTS_VECTOR_CACHE_H
 #define ICA_PORTS_VECTOR_CACHE_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #include "base/error.h"

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: Apache-2.0
-# Runs tests of the web client with the test runner of the pinned Node.js; ends with 77 (skipped) and
+# Runs tests of the web client with the test runner of Node.js; ends with 77 (skipped) and
 # one line that says why where something is missing.
 #
 #   run.sh unit FILE...        modules without a page
@@ -20,11 +20,9 @@ find_browser() {
 
 kind=$1
 shift
-node=$root/deps/node/bin/node
-[[ -x $node ]] || skip "there is no Node.js in deps/ (tools/setup.sh test)"
 options=(--test-reporter=spec)
 if [[ $kind == unit ]]; then
-    exec "$node" "${options[@]}" --test "$@"
+    exec node "${options[@]}" --test "$@"
 fi
 
 [[ -d $ICA_DRIVER_DIR/node_modules/playwright-core ]] || skip "no playwright-core (tools/setup.sh test)"
@@ -32,5 +30,5 @@ ICA_BROWSER=$(find_browser) || skip "there is no Chromium"
 [[ -x ${ICA_TEST_PROGRAM:-} ]] || skip "ICA_TEST_PROGRAM does not name the program"
 export ICA_BROWSER ICA_NO_CACHE=1 # each test looks for itself
 for file; do
-    "$node" "${options[@]}" "$file"
+    node "${options[@]}" "$file"
 done

@@ -3,7 +3,6 @@
 #include "image_cluster_ai.h"
 
 #include <math.h>
-#include <stdbool.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>

@@ -132,7 +132,7 @@ target_link_libraries(weigh_names PRIVATE ica_options ica_test_support ica_progr
 set(smolvlm ${CMAKE_CURRENT_BINARY_DIR}/smolvlm)
 set(smolvlm_tool ${CMAKE_CURRENT_SOURCE_DIR}/integration/tiny_checkpoint.py)
 add_custom_command(OUTPUT ${smolvlm}/config.json
-  COMMAND Python3::Interpreter -B ${smolvlm_tool} smolvlm ${smolvlm}
+  COMMAND ${ICA_PYTHON} -B ${smolvlm_tool} smolvlm ${smolvlm}
   DEPENDS ${smolvlm_tool} ${CMAKE_CURRENT_SOURCE_DIR}/data/tokenizers/smol.json)
 add_custom_target(tiny_smolvlm DEPENDS ${smolvlm}/config.json)
 if(TARGET contract_captioner)
@@ -144,7 +144,7 @@ endif()
 set(convnet ${CMAKE_CURRENT_BINARY_DIR}/models/convnet-tiny)
 set(convnet_tool ${PROJECT_SOURCE_DIR}/tools/fixtures/make_tiny_convnet.py)
 add_custom_command(OUTPUT ${convnet}/manifest.json
-  COMMAND Python3::Interpreter -B ${convnet_tool} ${convnet}
+  COMMAND ${ICA_PYTHON} -B ${convnet_tool} ${convnet}
   DEPENDS ${convnet_tool} ${PROJECT_SOURCE_DIR}/tools/setup/convert_efficientnet_lite.py)
 add_custom_target(tiny_convnet ALL DEPENDS ${convnet}/manifest.json)
 

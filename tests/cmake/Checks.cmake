@@ -2,18 +2,11 @@
 set(style ${CMAKE_CURRENT_SOURCE_DIR}/style)
 
 # Other versions of clang-format lay code out differently.
-find_program(ICA_CLANG_FORMAT clang-format-14)
+find_program(ICA_CLANG_FORMAT clang-format-22)
 if(ICA_CLANG_FORMAT)
   file(GLOB_RECURSE formatted CONFIGURE_DEPENDS
     ${PROJECT_SOURCE_DIR}/include/*.h ${PROJECT_SOURCE_DIR}/src/*.[ch] ${PROJECT_SOURCE_DIR}/tests/*.[ch] ${PROJECT_SOURCE_DIR}/bench/*.[ch])
   ica_test(style/clang-format IN release LABELS quick COMMAND ${ICA_CLANG_FORMAT} --dry-run -Werror ${formatted})
-endif()
-
-# Ubuntu 22.04's compiler lacks some ways to compile a function for several processors.
-find_program(ICA_OLDEST_GCC gcc-11)
-if(ICA_OLDEST_GCC)
-  ica_test(style/gcc-11 IN release LABELS quick COMMAND ${ICA_OLDEST_GCC} -I${PROJECT_SOURCE_DIR}/src -S -o /dev/null
-    ${PROJECT_SOURCE_DIR}/src/domain/clustering/duplicates/sketch.c)
 endif()
 
 # What is new; style/older-files.txt names what is left alone.

@@ -145,10 +145,7 @@ static void wait_until_held(struct gate *gate)
     (void)pthread_mutex_unlock(&gate->mutex);
 }
 
-#define CLOSED_GATE                                                                                \
-    {                                                                                              \
-        .mutex = PTHREAD_MUTEX_INITIALIZER, .changed = PTHREAD_COND_INITIALIZER                    \
-    }
+#define CLOSED_GATE {.mutex = PTHREAD_MUTEX_INITIALIZER, .changed = PTHREAD_COND_INITIALIZER}
 
 /* With its only worker held, a full lane refuses and a wait times out. */
 static void test_queue_is_bounded(void **state)

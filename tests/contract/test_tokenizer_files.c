@@ -3,7 +3,6 @@
  * that names the file and the member, and nothing takes for ever. */
 #include "adapters/model_formats/tokenizer_json/tokenizer_json.h"
 
-#include <stdbool.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>

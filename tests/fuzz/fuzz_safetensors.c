@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Fuzz target: the header of a safetensors file. Every tensor that is accepted can be found, lies
  * inside the data, and has as many bytes as its shape needs. */
-#include <stdbool.h>
 #include <stdint.h>
 #include <stdlib.h>
 

@@ -187,7 +187,7 @@ def fill(roll):
 def build_reframe(folder):
     """Compile reframe.c into `folder`, and return the program."""
     reframe = pathlib.Path(folder, "reframe")
-    compiler = shutil.which("cc") or "clang"
+    compiler = "cc"
     subprocess.run([compiler, "-O3", HERE / "reframe.c", "-o", reframe, "-ljpeg", "-lm"], check=True)
     return reframe
 

@@ -20,7 +20,7 @@ class FailingCalls(CollectionTest):
         self.key = self.keys("create", "anna")
         self.file, self.library = self.folder / "keys.json", self.folder / "failing.so"
         source = Path(support.HERE, "failing_calls.c")
-        subprocess.run([shutil.which("cc") or "clang", "-shared", "-fPIC", source, "-o", self.library], check=True)
+        subprocess.run(["cc", "-shared", "-fPIC", source, "-o", self.library], check=True)
 
     def failing(self, call):
         return mock.patch.dict(os.environ, LD_PRELOAD=str(self.library), FAILING_CALL=call)

@@ -84,7 +84,7 @@ class Jobs(CollectionTest):
     @local_store_only
     def test_a_regrouping_that_cannot_fit_is_given_up(self):
         library = self.folder / "small_machine.so"
-        subprocess.run([shutil.which("cc") or "clang", "-D_GNU_SOURCE", "-shared", "-fPIC", "-o", library,
+        subprocess.run(["cc", "-D_GNU_SOURCE", "-shared", "-fPIC", "-o", library,
                         os.path.join(support.HERE, "small_machine.c")], check=True)
         path = self.add_folder(501)
         groups = self.server.groups(path)

@@ -42,7 +42,7 @@ class Quality(CollectionTest):
     def setUpClass(cls):
         with tempfile.TemporaryDirectory() as scratch:
             reframe = pathlib.Path(scratch, "reframe")
-            subprocess.run([shutil.which("cc") or "clang", "-O1", HERE / "reframe.c", "-o", reframe, "-ljpeg", "-lm"], check=True)
+            subprocess.run(["cc", "-O1", HERE / "reframe.c", "-o", reframe, "-ljpeg", "-lm"], check=True)
 
             def render(sample, size=(640, 480), blur=0, gain=1):
                 return subprocess.run([reframe, *map(str, (*size, 1, 0, 0, 0, blur, gain, -1))], check=True,

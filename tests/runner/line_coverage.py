@@ -12,12 +12,6 @@ import subprocess
 SOURCES = pathlib.Path(__file__).resolve().parents[2] / "src"
 
 
-def tool(name: str) -> str:
-    """That of the compiler's own version, since the format of the counts changes."""
-    version = subprocess.check_output(["clang", "-dumpversion"], text=True).partition(".")[0]
-    return f"{name}-{version}"
-
-
 def programs(build: pathlib.Path) -> list[str]:
     """Between them, these have all the code of src/."""
     paths = [build / "lib/libimage_cluster_ai.so", *sorted(build.glob("libexec/*/*"))]
@@ -29,10 +23,10 @@ def main() -> None:
     parser.add_argument("build", type=pathlib.Path)
     build = parser.parse_args().build
     counts = build / "counts.profdata"
-    subprocess.run([tool("llvm-profdata"), "merge", "--sparse", "--output", counts, build / "profiles"], check=True)
+    subprocess.run(["llvm-profdata-22", "merge", "--sparse", "--output", counts, build / "profiles"], check=True)
     subject = [f"--instr-profile={counts}", *programs(build)]
-    subprocess.run([tool("llvm-cov"), "show", "--format=html", f"--output-dir={build / 'html'}", *subject], check=True)
-    report = json.loads(subprocess.check_output([tool("llvm-cov"), "export", "--summary-only", *subject]))
+    subprocess.run(["llvm-cov-22", "show", "--format=html", f"--output-dir={build / 'html'}", *subject], check=True)
+    report = json.loads(subprocess.check_output(["llvm-cov-22", "export", "--summary-only", *subject]))
 
     ran: collections.Counter[str] = collections.Counter()
     lines: collections.Counter[str] = collections.Counter()

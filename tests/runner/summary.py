@@ -45,7 +45,6 @@ CONDITIONS: dict[str, Callable[[list[str], str], bool]] = {
     "no-command": lambda names, _: not any(shutil.which(name) for name in names),
     "no-library": lambda names, _: subprocess.run(["pkg-config", "--exists", *names],
                                                   check=False).returncode != 0,
-    "python": lambda names, _: f"{sys.version_info.major}.{sys.version_info.minor}" in names,
 }
 
 

@@ -16,7 +16,7 @@ from collections.abc import Callable, Sequence
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 PASSED = ROOT / "deps/passed"
-CLANG = "clang-14"
+CLANG = "clang-22"
 
 
 def read_flags(build: pathlib.Path) -> dict[pathlib.Path, list[str]]:

@@ -21,10 +21,9 @@ import c_checker
 STYLE = pathlib.Path(__file__).resolve().parent
 ROOT = STYLE.parents[1]
 PYTHON_TOOLS = ROOT / "deps/linters"
-NODE = ROOT / "deps/node/bin/node"
 NODE_TOOLS = ROOT / "deps/eslint/node_modules"
-TIDY = "clang-tidy-14"
-TSC = (NODE, NODE_TOOLS / "typescript/bin/tsc")
+TIDY = "clang-tidy-22"
+TSC = (NODE_TOOLS / "typescript/bin/tsc",)
 TSC_FOUND_ERRORS = (1, 2)  # its exit statuses
 TYPE_ERROR = re.compile(r"(.+)\(\d+,\d+\): error TS")
 TYPES = ("--noEmit", "--allowJs", "--checkJs", "--strict", "--target", "es2022", "--module", "esnext",
@@ -78,7 +77,7 @@ def check_python(files: list[str]) -> bool:
     if failure:
         skip(f"the linters of tests/style/requirements.txt cannot be installed: {failure}")
     sources = [file for file in files if not file.startswith("tests/") or file.startswith("tests/runner/")]
-    results = [passes(PYTHON_TOOLS / "bin/ruff", "check", "--isolated", "--no-cache", "--target-version", "py310", *files)]
+    results = [passes(PYTHON_TOOLS / "bin/ruff", "check", "--isolated", "--no-cache", "--target-version", "py314", *files)]
     if sources:
         results.append(passes(sys.executable, "-m", "mypy", "--config-file", STYLE / "mypy.ini", *sources))
     return all(results)
@@ -97,10 +96,10 @@ def has_right_types(files: list[str], tsc: Sequence[str | pathlib.Path] = TSC) -
 
 def check_javascript(files: list[str]) -> bool:
     """ESLint on all, TypeScript on what users run."""
-    if not (NODE.exists() and NODE_TOOLS.exists()):
+    if not NODE_TOOLS.exists():
         skip("there is no eslint (tools/setup.sh test)")
     sources = [file for file in files if file.startswith(("web/", "clients/"))]
-    results = [passes(NODE, NODE_TOOLS / "eslint/bin/eslint.js", "--config", STYLE / "eslint.config.mjs",
+    results = [passes(NODE_TOOLS / "eslint/bin/eslint.js", "--config", STYLE / "eslint.config.mjs",
                       "--max-warnings", "0", *files)]
     if sources:
         results.append(has_right_types(sources))

@@ -31,7 +31,7 @@ class Types(TestCase):
             self.assertFalse(lint.has_right_types(["new.js"], ("sh", "-c", script)), script)
 
 
-@unittest.skipUnless(shutil.which(c_checker.CLANG), "there is no clang-14")
+@unittest.skipUnless(shutil.which(c_checker.CLANG), "there is no clang-22")
 class RememberedPasses(TestCase):
     def check(self, *flags, settings=""):
         checker = c_checker.Checker(lambda path, options: [c_checker.CLANG, "-fsyntax-only", *options, path], settings,

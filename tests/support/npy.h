@@ -3,7 +3,6 @@
 #ifndef ICA_TESTS_SUPPORT_NPY_H
 #define ICA_TESTS_SUPPORT_NPY_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdio.h>
 

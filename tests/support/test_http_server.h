@@ -4,7 +4,6 @@
 #ifndef ICA_TESTS_SUPPORT_TEST_HTTP_SERVER_H
 #define ICA_TESTS_SUPPORT_TEST_HTTP_SERVER_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -3,7 +3,6 @@
 #ifndef ICA_TESTS_SUPPORT_TEST_PHOTOS_H
 #define ICA_TESTS_SUPPORT_TEST_PHOTOS_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -4,7 +4,6 @@
 #ifndef ICA_TESTS_SUPPORT_TEST_ROLL_H
 #define ICA_TESTS_SUPPORT_TEST_ROLL_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -4,7 +4,6 @@
 #ifndef ICA_TESTS_SUPPORT_TEST_ROUNDS_H
 #define ICA_TESTS_SUPPORT_TEST_ROUNDS_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #ifdef ICA_TEST_SANITIZED

@@ -11,8 +11,8 @@
 
 #define MAX_BYTES 4096
 #define NAMES     "mugs\nwall clocks\ncandles\n"
-#define TREE                                                                                                                  \
-    ".\n├── Kitchen\n│\u00A0\u00A0 └── mugs\n├── Wall\n│\u00A0\u00A0 └── wall clocks\n└── " \
+#define TREE                                                                                       \
+    ".\n├── Kitchen\n│\u00A0\u00A0 └── mugs\n├── Wall\n│\u00A0\u00A0 └── wall clocks\n└── "        \
     "candles\n"
 
 static const char *const lists[][2] = {

@@ -233,13 +233,8 @@ static const struct ica_group_text texts[] = {
 static const struct ica_grouping themed = {.settings = "", .texts = texts, .n_texts = 4};
 
 #define RENAME(from, to)                                                                           \
-    {                                                                                              \
-        .kind = ICA_DECISION_THEME, .group = ICA_NO_CLUSTER, .theme = (from), .text = (to)         \
-    }
-#define FOUND(id, ...)                                                                             \
-    {                                                                                              \
-        .kind = ICA_DECISION_GATHER, .group = (id), .text = "", IMAGES(__VA_ARGS__)                \
-    }
+    {.kind = ICA_DECISION_THEME, .group = ICA_NO_CLUSTER, .theme = (from), .text = (to)}
+#define FOUND(id, ...) {.kind = ICA_DECISION_GATHER, .group = (id), .text = "", IMAGES(__VA_ARGS__)}
 
 /* `themes` has the first letter of each image's theme. Clears `found`. */
 static void expect_themes(struct ica_decided_groups found, const char *themes)

@@ -2,7 +2,6 @@
 /* EXIF blocks, right and wrong, in both byte orders. */
 #include "support/cmocka_all.h"
 
-#include <stdbool.h>
 #include <stdlib.h>
 #include <string.h>
 

@@ -3,7 +3,6 @@
 #include "support/cmocka_all.h"
 
 #include <signal.h>
-#include <stdbool.h>
 #include <stdlib.h>
 #include <sys/resource.h>
 

@@ -172,7 +172,7 @@ static void test_new_images_find_their_group(void **state)
     struct ica_features new = f.images;
     known.n = KNOWN;
     new.n = NEW;
-    new.embeddings += KNOWN *DIM;
+    new.embeddings += KNOWN * DIM;
     memcpy(f.vectors + KNOWN * DIM, f.vectors + 40 * DIM, DIM * sizeof *f.vectors); /* a copy */
     memcpy(f.vectors + (KNOWN + 20) * DIM, f.vectors + 40 * DIM, DIM * sizeof *f.vectors);
     struct ica_point *points = lay_out(&known, NULL);

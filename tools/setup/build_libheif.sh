@@ -9,6 +9,9 @@ sources=$1
 out=$2
 stage=$sources/stage
 
+# The distribution's compilers: what a newer g++ builds needs a C++ library that users of the packages lack.
+export CC=/usr/bin/gcc CXX=/usr/bin/g++
+
 # The libraries get names of their own, because a Python process may have loaded the system's.
 build() {
     local name=$1

@@ -4,7 +4,6 @@
 #ifndef ICA_APPLICATION_COLLECTIONS_COLLECTIONS_H
 #define ICA_APPLICATION_COLLECTIONS_COLLECTIONS_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #include "application/collections/snapshot.h"

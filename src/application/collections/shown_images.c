@@ -268,7 +268,7 @@ enum ica_status ica_shown_images_learn(struct ica_learnt_classes *classes,
     enum ica_status status =
         ica_shown_images_find(&shown, collections, snapshot, result_options, err);
     const char **names = ica_scratch_array(&memory, shown.n, sizeof *names);
-    char(*titles)[ICA_MAX_CLASS_NAME + 1] =
+    char (*titles)[ICA_MAX_CLASS_NAME + 1] =
         ica_scratch_array(&memory, groups->n_groups, sizeof *titles);
     if (!status) {
         keep_examples(&shown, snapshot, result_options->grouping, &memory);

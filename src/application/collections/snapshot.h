@@ -3,7 +3,6 @@
 #ifndef ICA_APPLICATION_COLLECTIONS_SNAPSHOT_H
 #define ICA_APPLICATION_COLLECTIONS_SNAPSHOT_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #include "domain/collection/collection.h"

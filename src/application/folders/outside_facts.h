@@ -4,7 +4,6 @@
 #ifndef ICA_APPLICATION_FOLDERS_OUTSIDE_FACTS_H
 #define ICA_APPLICATION_FOLDERS_OUTSIDE_FACTS_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -3,7 +3,6 @@
 #include "application/ingest/scheduler.h"
 
 #include <pthread.h>
-#include <stdbool.h>
 #include <stdlib.h>
 
 #include "base/deadline.h"

@@ -4,7 +4,6 @@
 #define ICA_APPLICATION_JOBS_RUNNER_PARTS_H
 
 #include <stdatomic.h>
-#include <stdbool.h>
 
 #include "application/collections/collections.h"
 #include "application/ingest/scheduler.h"

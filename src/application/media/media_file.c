@@ -26,7 +26,7 @@
 #define USUAL_KEY_GAP_MS 3000
 #define SAME_FRAME_MS    1 /* times are rounded */
 
-_Static_assert(ICA_MAX_VIDEO_FRAMES <= ICA_MAX_PICTURE_SQUARES, "every frame is embedded");
+static_assert(ICA_MAX_VIDEO_FRAMES <= ICA_MAX_PICTURE_SQUARES, "every frame is embedded");
 
 /* ---- Recognising and comparing ---- */
 

@@ -3,7 +3,6 @@
 #include "application/models/embed_picture.h"
 
 #include <math.h>
-#include <stdbool.h>
 #include <stdlib.h>
 
 #include "base/memory.h"

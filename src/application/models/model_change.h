@@ -4,7 +4,6 @@
 #ifndef ICA_APPLICATION_MODELS_MODEL_CHANGE_H
 #define ICA_APPLICATION_MODELS_MODEL_CHANGE_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "application/models/model_tools.h"

@@ -5,7 +5,6 @@
 #ifndef ICA_APPLICATION_MODELS_RESIDENTS_H
 #define ICA_APPLICATION_MODELS_RESIDENTS_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -11,7 +11,6 @@
 #ifndef ICA_APPLICATION_RUNS_RUN_H
 #define ICA_APPLICATION_RUNS_RUN_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -6,7 +6,6 @@
 #ifndef ICA_APPLICATION_SEARCH_IMAGE_SEARCH_H
 #define ICA_APPLICATION_SEARCH_IMAGE_SEARCH_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #include "application/runs/cluster_images.h"

@@ -3,7 +3,6 @@
 #ifndef ICA_APPLICATION_SEARCH_INDEX_STEPS_H
 #define ICA_APPLICATION_SEARCH_INDEX_STEPS_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -9,7 +9,6 @@
 #ifndef ICA_APPLICATION_SEARCH_INDEX_UPDATE_H
 #define ICA_APPLICATION_SEARCH_INDEX_UPDATE_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #include "application/folders/outside_facts.h"

@@ -21,7 +21,7 @@ struct ica_search_catalogue {
     struct ica_label_use {
         uint32_t row;
         uint32_t label;
-    } * uses;
+    } *uses;
     size_t n_uses;
     size_t uses_capacity;
     uint32_t *slots;       /* a hash table with linear probing: a label's index plus one; 0: free */

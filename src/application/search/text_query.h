@@ -6,7 +6,6 @@
 #ifndef ICA_APPLICATION_SEARCH_TEXT_QUERY_H
 #define ICA_APPLICATION_SEARCH_TEXT_QUERY_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

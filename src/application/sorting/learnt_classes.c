@@ -201,7 +201,7 @@ static enum ica_status learn(const struct lesson *lesson, struct ica_run_scores 
                     : ica_error_nomem(err, "the examples");
     size_t n_classes = self->classifier.n_classes;
     for (size_t row = 0; row < n && !status; row++) {
-        char(*name)[sizeof *self->names] =
+        char (*name)[sizeof *self->names] =
             bsearch(labels[row], self->names, n_classes, sizeof *name, compare_names);
         numbers[row] = name ? (int32_t)(name - self->names) : ICA_NONE_OF_THESE;
     }

@@ -16,7 +16,7 @@
 #include "exports/sidecars.h"
 
 #define MAX_NAMED 10
-#define GONE      "warning: the update found deleted or replaced files, which this export leaves out"
+#define GONE "warning: the update found deleted or replaced files, which this export leaves out"
 
 /* A message that names files. Warnings ignore --quiet, and the Python package passes them on. */
 struct notice {

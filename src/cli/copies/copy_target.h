@@ -3,7 +3,6 @@
 #ifndef ICA_CLI_COPIES_COPY_TARGET_H
 #define ICA_CLI_COPIES_COPY_TARGET_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #include "base/error.h"

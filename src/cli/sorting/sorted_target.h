@@ -20,7 +20,7 @@ struct ica_sorted_target {
         int32_t group; /* one of the folders, a new group beyond those, or ICA_NOISE */
         enum ica_presence presence;
         const char *gathered; /* see struct ica_additions */
-    } * inputs;               /* one per file of the feed */
+    } *inputs;                /* one per file of the feed */
     size_t n_gathered;
     size_t n_new;            /* images that are not there */
     struct ica_result joint; /* the new images and the examples, grouped together */

@@ -3,7 +3,6 @@
 #ifndef ICA_DOMAIN_ACCESS_ACCESS_KEY_H
 #define ICA_DOMAIN_ACCESS_ACCESS_KEY_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

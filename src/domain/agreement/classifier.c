@@ -21,9 +21,9 @@
 #define PEER_WEIGHT  0.5 /* a stronger second regression would swallow rare classes */
 #define SHARPNESS    3.5 /* times the log of the number of classes, among which scores are shared */
 #define PRIOR_IMAGES 3   /* a class's spread starts as that of all classes, with this weight */
-#define MARGIN       0.6 /* how far a class reaches from its spread towards that of unrelated photos */
-#define LONE_MARGIN  0.15 /* the same for a class that no other competes with */
-#define SIMILAR      0.15 /* the centred cosine from which an image may follow an answer */
+#define MARGIN 0.6 /* how far a class reaches from its spread towards that of unrelated photos */
+#define LONE_MARGIN 0.15 /* the same for a class that no other competes with */
+#define SIMILAR     0.15 /* the centred cosine from which an image may follow an answer */
 
 /* SigLIP's embeddings of unrelated images are alike if their style or background is. Its learnt
  * metric sees through that, and tells one kind by this cosine. */

@@ -169,7 +169,7 @@ static void ask_most_useful(struct chooser *self, size_t limit)
     for (size_t row = 0; row < self->lesson->n; row++) {
         const struct ica_guess *guess = &self->guesses[row];
         self->keys[row] = is_confirmed(self, row) || stands_for(self, row) ? HUGE_VAL
-                          : guess->label == ICA_NONE_OF_THESE              ? -UNSORTED_DOUBT
+                          : guess->label == ICA_NONE_OF_THESE ? -UNSORTED_DOUBT
                                                               : (double)guess->chance - 1;
     }
     size_t n = sort_rows(self);

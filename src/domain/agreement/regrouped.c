@@ -3,7 +3,6 @@
  * ica_cluster_ids_carry_over(): a new group that receives an old id continues that group. */
 #include "domain/agreement/agreement.h"
 
-#include <stdbool.h>
 #include <stdlib.h>
 
 #include "base/memory.h"

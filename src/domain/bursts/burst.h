@@ -4,7 +4,6 @@
 #ifndef ICA_DOMAIN_BURSTS_BURST_H
 #define ICA_DOMAIN_BURSTS_BURST_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

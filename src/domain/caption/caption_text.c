@@ -2,7 +2,6 @@
 /* Language models are asked for a phrase and nothing else, and many wrap it all the same. */
 #include "domain/caption/caption_text.h"
 
-#include <stdbool.h>
 #include <stdint.h>
 #include <string.h>
 #include <utf8proc.h>

@@ -3,7 +3,6 @@
 #ifndef ICA_DOMAIN_CAPTION_GENERATION_H
 #define ICA_DOMAIN_CAPTION_GENERATION_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

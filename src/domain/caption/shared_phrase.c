@@ -7,7 +7,6 @@
 #include "domain/caption/caption_text.h"
 
 #include <assert.h>
-#include <stdbool.h>
 #include <stdio.h>
 #include <string.h>
 #include <strings.h>

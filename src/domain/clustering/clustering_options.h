@@ -3,7 +3,6 @@
 #ifndef ICA_DOMAIN_CLUSTERING_CLUSTERING_OPTIONS_H
 #define ICA_DOMAIN_CLUSTERING_CLUSTERING_OPTIONS_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

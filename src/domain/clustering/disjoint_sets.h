@@ -3,7 +3,6 @@
 #ifndef ICA_DOMAIN_CLUSTERING_DISJOINT_SETS_H
 #define ICA_DOMAIN_CLUSTERING_DISJOINT_SETS_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #include "base/error.h"

@@ -3,7 +3,6 @@
 #ifndef ICA_DOMAIN_CLUSTERING_INDEX_SORT_H
 #define ICA_DOMAIN_CLUSTERING_INDEX_SORT_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #include "base/scratch.h"

@@ -4,7 +4,6 @@
 #ifndef ICA_DOMAIN_CLUSTERING_PARTITION_H
 #define ICA_DOMAIN_CLUSTERING_PARTITION_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -4,7 +4,6 @@
 #ifndef ICA_DOMAIN_COLLECTION_COLLECTION_H
 #define ICA_DOMAIN_COLLECTION_COLLECTION_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -5,7 +5,6 @@
 #ifndef ICA_DOMAIN_COLLECTION_DECIDED_GROUPS_H
 #define ICA_DOMAIN_COLLECTION_DECIDED_GROUPS_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

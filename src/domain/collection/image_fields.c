@@ -21,7 +21,7 @@ int64_t ica_field_integer(const struct ica_field *field, const struct ica_collec
     const void *member = ica_field_in(field, image);
     return field->size == sizeof(int64_t)     ? *(const int64_t *)member
            : field->type == ICA_FIELD_INTEGER ? *(const int32_t *)member
-                                              : (int64_t) * (const uint32_t *)member;
+                                              : (int64_t)*(const uint32_t *)member;
 }
 
 void ica_field_set_integer(const struct ica_field *field, struct ica_collection_image *image,

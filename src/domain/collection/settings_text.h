@@ -4,7 +4,6 @@
 #ifndef ICA_DOMAIN_COLLECTION_SETTINGS_TEXT_H
 #define ICA_DOMAIN_COLLECTION_SETTINGS_TEXT_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #include "base/buffer.h"

@@ -3,8 +3,6 @@
 #ifndef ICA_DOMAIN_DATASET_CLASS_LIST_H
 #define ICA_DOMAIN_DATASET_CLASS_LIST_H
 
-#include <stdbool.h>
-
 #include "base/buffer.h"
 
 /* Append each name of `text` to `out` as a line. The names are in one row, on a line each, in a

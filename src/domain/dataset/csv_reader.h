@@ -4,7 +4,6 @@
 #ifndef ICA_DOMAIN_DATASET_CSV_READER_H
 #define ICA_DOMAIN_DATASET_CSV_READER_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #define ICA_MAX_CSV_FIELDS 1024 /* further fields of a row are dropped */

@@ -527,7 +527,7 @@ enum ica_status ica_dataset_name_targets(struct ica_dataset *dataset, struct ica
     struct ica_classes classes;
     struct ica_taken_names taken = {0};
     enum ica_status status = ica_classes_find(&classes, dataset, ICA_CLASSES_KEPT, err);
-    char(*folders)[ICA_NAME_SIZE] = ica_array_new(classes.n, sizeof *folders);
+    char (*folders)[ICA_NAME_SIZE] = ica_array_new(classes.n, sizeof *folders);
     if (!folders) {
         ica_classes_clear(&classes);
         return ica_error_nomem(err, "the classes");

@@ -3,7 +3,6 @@
 #ifndef ICA_DOMAIN_DESCRIPTION_DESCRIPTION_H
 #define ICA_DOMAIN_DESCRIPTION_DESCRIPTION_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

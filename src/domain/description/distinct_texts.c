@@ -48,7 +48,7 @@ enum ica_status ica_texts_number(struct ica_description *descriptions, size_t n,
 {
     struct ica_scratch scratch = {0};
     const size_t *order = ica_index_order(n, compare, descriptions, &scratch);
-    char(*texts)[ICA_MAX_DESCRIPTION] = ica_scratch_array(&scratch, n, ICA_MAX_DESCRIPTION);
+    char (*texts)[ICA_MAX_DESCRIPTION] = ica_scratch_array(&scratch, n, ICA_MAX_DESCRIPTION);
     if (!texts) {
         ica_scratch_clear(&scratch);
         return ica_error_nomem(err, "the descriptions");
@@ -56,7 +56,7 @@ enum ica_status ica_texts_number(struct ica_description *descriptions, size_t n,
     for (size_t i = 0; i < n; i++) {
         memcpy(texts[i], descriptions[order[i]].text, ICA_MAX_DESCRIPTION);
     }
-    const struct snapshot taken = {.texts = (const char(*)[ICA_MAX_DESCRIPTION])texts, .n = n};
+    const struct snapshot taken = {.texts = (const char (*)[ICA_MAX_DESCRIPTION])texts, .n = n};
     for (size_t i = 1, number = 2; i < n; i++) {
         bool is_repeat = *texts[i] && strcmp(texts[i - 1], texts[i]) == 0;
         number = is_repeat ? append_number(&descriptions[order[i]], texts[i], number, &taken) : 2;

@@ -33,9 +33,9 @@
     "images|img|jpeg|jpg|large|medium|msdcf|ncd|nikon|olymp|original|originals|pana|part|photo|"   \
     "photos|pics|raw|selects|small|sony|thumbnails|thumbs|web|x"
 /* Google Takeout calls its year folders "Photos from 2019", in the language of the account. */
-#define PHOTO_WORDS                                                                                                        \
-    "anh|bilder|billeder|foto|foto s|fotky|fotografie|fotografii|fotografije|fotograflar|"                                 \
-    "fotograflari|fotok|foton|fotos|kuvat|photos|zdjecia|фото|фотографии|фотографії|снимки|" \
+#define PHOTO_WORDS                                                                                \
+    "anh|bilder|billeder|foto|foto s|fotky|fotografie|fotografii|fotografije|fotograflar|"         \
+    "fotograflari|fotok|foton|fotos|kuvat|photos|zdjecia|фото|фотографии|фотографії|снимки|"       \
     "φωτογραφιες|φωτογραφιεσ|年の写真|年的照片|年的相片|년의 사진|년 사진|yilina ait fotograflar"
 #define FROM_WORDS                                                                                 \
     "aus|dal|dari|del|din|fra|fran|iz|nam|roku|tu|uit|van|vuodelta|z|ze|απο|г|года|за|з|от|р"

@@ -3,7 +3,6 @@
 #ifndef ICA_DOMAIN_EVENTS_CAPTURE_H
 #define ICA_DOMAIN_EVENTS_CAPTURE_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -3,7 +3,6 @@
 #ifndef ICA_DOMAIN_EVENTS_PERIOD_H
 #define ICA_DOMAIN_EVENTS_PERIOD_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -4,7 +4,6 @@
 #ifndef ICA_DOMAIN_EVENTS_VENUE_H
 #define ICA_DOMAIN_EVENTS_VENUE_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #include "domain/events/home.h"

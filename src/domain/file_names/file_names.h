@@ -3,7 +3,6 @@
 #ifndef ICA_DOMAIN_FILE_NAMES_FILE_NAMES_H
 #define ICA_DOMAIN_FILE_NAMES_FILE_NAMES_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #include "base/error.h"

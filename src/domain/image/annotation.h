@@ -46,7 +46,7 @@ struct ica_annotations {
     struct ica_placed_annotation {
         size_t cell;
         struct ica_annotation annotation; /* owns its text and vector */
-    } * items;
+    } *items;
     size_t n;
     size_t capacity;
 };

@@ -2,8 +2,6 @@
 /* Chooses and applies the background ("ground") of a transparent picture. */
 #include "domain/image/pixels.h"
 
-#include <stdbool.h>
-
 #define DARK           96 /* not black, so that black outlines of white art are seen too */
 #define FAINT          32 /* levels from white that are hard to see */
 #define VISIBLE_ONE_IN 32 /* white is used if 1 / this of the painted area shows on it */

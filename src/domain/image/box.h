@@ -3,8 +3,6 @@
 #ifndef ICA_DOMAIN_IMAGE_BOX_H
 #define ICA_DOMAIN_IMAGE_BOX_H
 
-#include <stdbool.h>
-
 #include "domain/image/annotation.h"
 
 /* The part of `box` that lies in the image; all zero if there is none, or a number is not finite.

@@ -19,7 +19,7 @@
 #define PEAK        1000.0 /* cd/m2; brighter light is clipped */
 #define KNEE        0.3    /* tone mapping starts at this fraction of PAPER_WHITE */
 
-_Static_assert(CURVE_OFFSET + CURVE_BYTES == ICA_NUMBERED_PROFILE_BYTES, "size of the profile");
+static_assert(CURVE_OFFSET + CURVE_BYTES == ICA_NUMBERED_PROFILE_BYTES, "size of the profile");
 
 enum primaries {
     BT_2020 = 9,

@@ -3,7 +3,6 @@
 #ifndef ICA_DOMAIN_IMAGE_CICP_PROFILE_H
 #define ICA_DOMAIN_IMAGE_CICP_PROFILE_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #define ICA_NUMBERED_PROFILE_STEPS 1024u

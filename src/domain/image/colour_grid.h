@@ -3,8 +3,6 @@
 #ifndef ICA_DOMAIN_IMAGE_COLOUR_GRID_H
 #define ICA_DOMAIN_IMAGE_COLOUR_GRID_H
 
-#include <stdbool.h>
-
 #include "domain/image/pixels.h"
 
 #define ICA_COLOUR_GRID_SIDE   16

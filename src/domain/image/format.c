@@ -71,13 +71,10 @@ const struct ica_format ica_formats[] = {
     {0},
 };
 
-_Static_assert(ICA_ARRAY_LEN(ica_formats) <= ICA_MAX_FORMATS, "rows of the table");
+static_assert(ICA_ARRAY_LEN(ica_formats) <= ICA_MAX_FORMATS, "rows of the table");
 
 /* Magic bytes; the first match wins. */
-#define MAGIC(name, offset, bytes)                                                                 \
-    {                                                                                              \
-        name, offset, sizeof(bytes) - 1, bytes                                                     \
-    }
+#define MAGIC(name, offset, bytes) {name, offset, sizeof(bytes) - 1, bytes}
 static const struct signature {
     const char *name; /* NULL: neither image nor video */
     size_t offset;

@@ -4,7 +4,6 @@
 #ifndef ICA_DOMAIN_IMAGE_FORMAT_H
 #define ICA_DOMAIN_IMAGE_FORMAT_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

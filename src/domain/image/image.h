@@ -3,7 +3,6 @@
 #ifndef ICA_DOMAIN_IMAGE_IMAGE_H
 #define ICA_DOMAIN_IMAGE_IMAGE_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -3,7 +3,6 @@
 #ifndef ICA_DOMAIN_IMAGE_LOCAL_TIME_H
 #define ICA_DOMAIN_IMAGE_LOCAL_TIME_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "domain/image/image.h"

@@ -3,7 +3,6 @@
 #ifndef ICA_DOMAIN_IMAGE_MP4_DATE_H
 #define ICA_DOMAIN_IMAGE_MP4_DATE_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

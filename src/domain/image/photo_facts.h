@@ -6,7 +6,6 @@
 #ifndef ICA_DOMAIN_IMAGE_PHOTO_FACTS_H
 #define ICA_DOMAIN_IMAGE_PHOTO_FACTS_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #define ICA_CAMERA_SIZE     48

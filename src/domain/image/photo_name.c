@@ -2,7 +2,6 @@
 /* What file names say about photos and their sidecars. */
 #include "domain/image/photo_name.h"
 
-#include <stdbool.h>
 #include <stdio.h>
 #include <string.h>
 #include <strings.h>

@@ -3,7 +3,6 @@
 #ifndef ICA_DOMAIN_IMAGE_PHOTO_NAME_H
 #define ICA_DOMAIN_IMAGE_PHOTO_NAME_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 /* ---- Related photos ----

@@ -7,7 +7,6 @@
 #ifndef ICA_DOMAIN_IMAGE_PHOTO_NOTES_H
 #define ICA_DOMAIN_IMAGE_PHOTO_NOTES_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #include "domain/image/annotation.h"

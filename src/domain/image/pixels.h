@@ -3,7 +3,6 @@
 #ifndef ICA_DOMAIN_IMAGE_PIXELS_H
 #define ICA_DOMAIN_IMAGE_PIXELS_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

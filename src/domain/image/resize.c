@@ -2,7 +2,6 @@
 /* The rules of resizing: which part of which scaled picture is wanted. */
 #include "domain/image/resize.h"
 
-#include <stdbool.h>
 #include <string.h>
 
 #include "domain/image/pixels.h"

@@ -4,7 +4,6 @@
 #ifndef ICA_DOMAIN_IMAGE_RESIZE_H
 #define ICA_DOMAIN_IMAGE_RESIZE_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "domain/image/pixels.h"

@@ -3,8 +3,6 @@
 #ifndef ICA_DOMAIN_IMAGE_SAME_PICTURE_H
 #define ICA_DOMAIN_IMAGE_SAME_PICTURE_H
 
-#include <stdbool.h>
-
 #include "domain/image/miniature.h"
 
 /* ---- Copies (same_picture.c) ---- */

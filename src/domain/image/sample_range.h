@@ -5,7 +5,6 @@
 #ifndef ICA_DOMAIN_IMAGE_SAMPLE_RANGE_H
 #define ICA_DOMAIN_IMAGE_SAMPLE_RANGE_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 struct ica_sample_range {

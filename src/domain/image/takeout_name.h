@@ -3,7 +3,6 @@
 #ifndef ICA_DOMAIN_IMAGE_TAKEOUT_NAME_H
 #define ICA_DOMAIN_IMAGE_TAKEOUT_NAME_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 struct ica_file_lookup {

@@ -3,7 +3,6 @@
  * the plain form of the common formats, and takes every other file to hold more. */
 #include "domain/image/unseen_content.h"
 
-#include <stdbool.h>
 #include <string.h>
 
 #include "domain/image/tiff_block.h"

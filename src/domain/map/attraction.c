@@ -7,7 +7,6 @@
 #include "domain/map/attraction.h"
 
 #include <math.h>
-#include <stdbool.h>
 #include <stdlib.h>
 
 #include "base/memory.h"

@@ -6,7 +6,6 @@
 #include "domain/map/map.h"
 
 #include <math.h>
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 #include <stdlib.h>

@@ -11,7 +11,6 @@
 #include "domain/map/repulsion.h"
 
 #include <math.h>
-#include <stdbool.h>
 #include <string.h>
 
 #include "base/memory.h"

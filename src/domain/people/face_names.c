@@ -28,7 +28,7 @@ struct election {
         size_t n_photos;           /* the cluster's photos that have a name without a box */
         double fit;                /* the best Jaccard index of its photos and a name's */
         const struct vote *winner; /* NULL after a tie */
-    } * candidates;                /* per cluster */
+    } *candidates;                 /* per cluster */
     bool failed;
 };
 

@@ -4,8 +4,6 @@
 #ifndef ICA_DOMAIN_PEOPLE_FACES_H
 #define ICA_DOMAIN_PEOPLE_FACES_H
 
-#include <stdbool.h>
-
 #include "base/error.h"
 #include "base/parallel.h"
 #include "domain/image/annotation.h"

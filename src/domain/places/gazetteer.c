@@ -239,8 +239,8 @@ bool ica_gazetteer_contains(uint32_t id, double latitude, double longitude)
 #define LAST_TAG 3
 #define KEY_SIZE (2 * ICA_PLACE_NAME_SIZE) /* a text that is cut off here matches no name */
 
-_Static_assert(ICA_LANGUAGE_PT == 1 && ICA_LANGUAGE_ES == 2 && ICA_LANGUAGE_COUNT == LAST_TAG,
-               "a name's tag is its language");
+static_assert(ICA_LANGUAGE_PT == 1 && ICA_LANGUAGE_ES == 2 && ICA_LANGUAGE_COUNT == LAST_TAG,
+              "a name's tag is its language");
 
 static size_t area_count(void)
 {

@@ -6,7 +6,6 @@
 #ifndef ICA_DOMAIN_PLACES_GAZETTEER_H
 #define ICA_DOMAIN_PLACES_GAZETTEER_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -3,8 +3,6 @@
 #ifndef ICA_DOMAIN_PLACES_PHOTO_PLACE_H
 #define ICA_DOMAIN_PLACES_PHOTO_PLACE_H
 
-#include <stdbool.h>
-
 #include "domain/image/photo_facts.h"
 #include "domain/places/gazetteer.h"
 

@@ -2,9 +2,9 @@
 /* Embeds the place name tables of data/places/, which tools/places/make_places.py writes. */
 #include "domain/places/place_tables.h"
 
-_Static_assert(__BYTE_ORDER__ == __ORDER_LITTLE_ENDIAN__, "the tables are little-endian");
-_Static_assert(sizeof(struct ica_town_row) == 20 && sizeof(struct ica_area_row) == 20,
-               "rows have no padding");
+static_assert(__BYTE_ORDER__ == __ORDER_LITTLE_ENDIAN__, "the tables are little-endian");
+static_assert(sizeof(struct ica_town_row) == 20 && sizeof(struct ica_area_row) == 20,
+              "rows have no padding");
 
 /* Defines ica_NAME with the content of NAME.bin, and ica_NAME_bytes. The assembler copies the file
  * in an instant, where the compiler would take many seconds for an array. */

@@ -39,7 +39,7 @@ enum measure { FINE_TO_MIDDLE, MIDDLE_TO_COARSE, FINE_TO_COARSE, FINE, MIDDLE, C
 
 /* The features are each measure as the mean of the best tiles and for the whole picture, in the
  * worst and best direction; then each band's noise and median. */
-_Static_assert(ICA_N_FOCUS_FEATURES == N_MEASURES * 2 * 2 + 2 * ICA_N_FOCUS_BANDS, "all are set");
+static_assert(ICA_N_FOCUS_FEATURES == N_MEASURES * 2 * 2 + 2 * ICA_N_FOCUS_BANDS, "all are set");
 
 /* The gradient is that of 2 x 2 pixels, so a tile reads one more row and column. */
 static struct tensor tensor_of(const int16_t *corner, size_t stride, size_t side)

@@ -3,7 +3,6 @@
 #ifndef ICA_DOMAIN_QUALITY_QUALITY_H
 #define ICA_DOMAIN_QUALITY_QUALITY_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

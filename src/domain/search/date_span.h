@@ -3,7 +3,6 @@
 #ifndef ICA_DOMAIN_SEARCH_DATE_SPAN_H
 #define ICA_DOMAIN_SEARCH_DATE_SPAN_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #include "domain/events/calendar.h"

@@ -9,20 +9,8 @@
 
 #define FIRST_YEAR 1826
 
-#define SURE(part, value, phrases)                                                                 \
-    {                                                                                              \
-        phrases, ICA_PART_##part, value, ICA_DATE_CERTAIN,                                         \
-        {                                                                                          \
-            0                                                                                      \
-        }                                                                                          \
-    }
-#define MONTH(certainty, value, phrases)                                                           \
-    {                                                                                              \
-        phrases, ICA_PART_MONTH, value, ICA_DATE_##certainty,                                      \
-        {                                                                                          \
-            0                                                                                      \
-        }                                                                                          \
-    }
+#define SURE(part, value, phrases)       {phrases, ICA_PART_##part, value, ICA_DATE_CERTAIN, {0}}
+#define MONTH(certainty, value, phrases) {phrases, ICA_PART_MONTH, value, ICA_DATE_##certainty, {0}}
 #define PERIOD(kind, from, to, year, phrases)                                                      \
     {                                                                                              \
         phrases, ICA_PART_PERIOD, year, ICA_DATE_AMBIGUOUS,                                        \

@@ -262,9 +262,9 @@ static bool qualifies_place(const struct finder *finder, const struct ica_filter
 
 static bool is_wider(enum ica_place_kind kind, enum ica_place_kind other)
 {
-    static const int widths[] = {
-        [ICA_PLACE_DISTRICT] = 0,  [ICA_PLACE_TOWN] = 1,   [ICA_PLACE_DESTINATION] = 2,
-        [ICA_PLACE_LANDSCAPE] = 2, [ICA_PLACE_REGION] = 3, [ICA_PLACE_COUNTRY] = 4};
+    static const int widths[] = {[ICA_PLACE_DISTRICT] = 0,    [ICA_PLACE_TOWN] = 1,
+                                 [ICA_PLACE_DESTINATION] = 2, [ICA_PLACE_LANDSCAPE] = 2,
+                                 [ICA_PLACE_REGION] = 3,      [ICA_PLACE_COUNTRY] = 4};
     return widths[kind] > widths[other];
 }
 

@@ -5,7 +5,6 @@
 #ifndef ICA_DOMAIN_SEARCH_FOLDED_TEXT_H
 #define ICA_DOMAIN_SEARCH_FOLDED_TEXT_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #define ICA_MAX_FOLDED_WORD 64 /* bytes with the final 0; a longer word is cut */

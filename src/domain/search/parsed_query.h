@@ -3,7 +3,6 @@
 #ifndef ICA_DOMAIN_SEARCH_PARSED_QUERY_H
 #define ICA_DOMAIN_SEARCH_PARSED_QUERY_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

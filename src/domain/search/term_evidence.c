@@ -7,7 +7,7 @@
 #include "base/top_k.h"
 #include "domain/vectors/dot.h"
 
-#define SHARPNESS              100.0 /* inverse temperature of the soft maximum over the rivals' cosines */
+#define SHARPNESS 100.0 /* inverse temperature of the soft maximum over the rivals' cosines */
 #define LEAST_CLASS_EVIDENCE   (-10.0)
 #define NEUTRAL_CLASS_EVIDENCE (-3.4) /* counts as much as having no class */
 

@@ -4,7 +4,6 @@
 #ifndef ICA_DOMAIN_SEARCH_TERM_INDEX_H
 #define ICA_DOMAIN_SEARCH_TERM_INDEX_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

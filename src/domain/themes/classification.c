@@ -42,8 +42,8 @@
 #define CHANCE_LOGIT (-2.5)
 /* Estimated embeddings hardly know colours, so beside them the pixels weigh this much more. */
 #define ESTIMATE_PIXEL_WEIGHT 12.0
-#define NEUTRAL_SHARE         0.15 /* a colour with this share of the pixels neither gains nor loses */
-#define BLOCK                 ICA_ESTIMATE_BLOCK
+#define NEUTRAL_SHARE 0.15 /* a colour with this share of the pixels neither gains nor loses */
+#define BLOCK         ICA_ESTIMATE_BLOCK
 
 /* `pull` is the weight of the cosine to the members. Images are close if their subjects are, which
  * says little about colour or light. */

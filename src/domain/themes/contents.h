@@ -3,7 +3,6 @@
 #ifndef ICA_DOMAIN_THEMES_CONTENTS_H
 #define ICA_DOMAIN_THEMES_CONTENTS_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #include "base/error.h"

@@ -3,7 +3,6 @@
 #ifndef ICA_DOMAIN_VECTORS_CHOLESKY_H
 #define ICA_DOMAIN_VECTORS_CHOLESKY_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #define ICA_CHOLESKY_BAND 16 /* rows that are factorised together */

@@ -5,7 +5,6 @@
 #include "domain/vectors/cosine_distance.h"
 
 #include <math.h>
-#include <stdbool.h>
 #include <stdlib.h>
 
 #include "base/memory.h"

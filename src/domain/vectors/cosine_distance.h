@@ -3,7 +3,6 @@
 #ifndef ICA_DOMAIN_VECTORS_COSINE_DISTANCE_H
 #define ICA_DOMAIN_VECTORS_COSINE_DISTANCE_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #include "base/error.h"

@@ -3,7 +3,6 @@
 #ifndef ICA_DOMAIN_VECTORS_DISTANCE_MATRIX_H
 #define ICA_DOMAIN_VECTORS_DISTANCE_MATRIX_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #include "base/error.h"

@@ -8,7 +8,6 @@
 #ifndef ICA_DOMAIN_VECTORS_DOT_H
 #define ICA_DOMAIN_VECTORS_DOT_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 /* ---- Dot products (dot.c) ---- */

@@ -13,7 +13,6 @@
 #ifndef ICA_DOMAIN_VECTORS_PRODUCT_KERNEL_H
 #define ICA_DOMAIN_VECTORS_PRODUCT_KERNEL_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 /* Rows of a pack: a multiple of what each kernel holds in registers. */

@@ -3,7 +3,6 @@
  * matrix shares its memory. */
 #include "domain/vectors/vector_matrix.h"
 
-#include <stdbool.h>
 #include <stdlib.h>
 #include <string.h>
 

@@ -5,7 +5,6 @@
 #define ICA_DOMAIN_VECTORS_VECTOR_MATRIX_H
 
 #include <stdatomic.h>
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

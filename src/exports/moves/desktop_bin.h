@@ -5,7 +5,6 @@
 #define ICA_EXPORTS_MOVES_DESKTOP_BIN_H
 
 #include <limits.h>
-#include <stdbool.h>
 
 #include "ports/collection_store.h"
 

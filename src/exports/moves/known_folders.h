@@ -10,7 +10,6 @@
 #ifndef ICA_EXPORTS_MOVES_KNOWN_FOLDERS_H
 #define ICA_EXPORTS_MOVES_KNOWN_FOLDERS_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "support/files/folders.h"

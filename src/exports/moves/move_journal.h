@@ -10,7 +10,6 @@
 #ifndef ICA_EXPORTS_MOVES_MOVE_JOURNAL_H
 #define ICA_EXPORTS_MOVES_MOVE_JOURNAL_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #include "base/buffer.h"

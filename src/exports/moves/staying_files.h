@@ -3,7 +3,6 @@
 #ifndef ICA_EXPORTS_MOVES_STAYING_FILES_H
 #define ICA_EXPORTS_MOVES_STAYING_FILES_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #include "base/error.h"

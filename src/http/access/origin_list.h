@@ -4,8 +4,6 @@
 #ifndef ICA_HTTP_ACCESS_ORIGIN_LIST_H
 #define ICA_HTTP_ACCESS_ORIGIN_LIST_H
 
-#include <stdbool.h>
-
 /* Whether the list has the value of an Origin header, "https://example.org:8443". */
 bool ica_http_origins_contain(const char *list, const char *origin);
 

@@ -7,8 +7,6 @@
 #ifndef ICA_HTTP_ACCESS_SAME_ORIGIN_H
 #define ICA_HTTP_ACCESS_SAME_ORIGIN_H
 
-#include <stdbool.h>
-
 #include "http/replies/reply.h"
 
 /* Whether the request comes from a non-browser client, this server's own pages or a listed origin.

@@ -5,7 +5,6 @@
 #ifndef ICA_HTTP_CAPACITY_ADMISSION_H
 #define ICA_HTTP_CAPACITY_ADMISSION_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 #include <sys/queue.h>

@@ -6,7 +6,6 @@
 #define ICA_HTTP_CAPACITY_CONNECTIONS_H
 
 #include <microhttpd.h>
-#include <stdbool.h>
 #include <stddef.h>
 #include <sys/socket.h>
 

@@ -7,7 +7,6 @@
 #define ICA_HTTP_CAPACITY_MEMORY_BUDGET_H
 
 #include <pthread.h>
-#include <stdbool.h>
 #include <stddef.h>
 #include <sys/queue.h>
 

@@ -4,7 +4,6 @@
 #define ICA_HTTP_CAPACITY_SEMAPHORE_H
 
 #include <pthread.h>
-#include <stdbool.h>
 #include <stddef.h>
 
 /* Begins as {.mutex = PTHREAD_MUTEX_INITIALIZER, .n = ...}. */

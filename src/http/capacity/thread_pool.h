@@ -5,7 +5,6 @@
 #define ICA_HTTP_CAPACITY_THREAD_POOL_H
 
 #include <stdatomic.h>
-#include <stdbool.h>
 #include <stddef.h>
 
 #include "base/error.h"

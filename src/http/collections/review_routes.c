@@ -32,7 +32,7 @@ static json_t *class_json(const struct ica_review *review, const struct ica_clas
     for (size_t i = 0; i < survey.size && i < ICA_CLASS_EXAMPLES; i++) {
         ica_json_add(&examples, json_integer(ica_review_image(review, survey.examples[i])));
     }
-    return json_pack("{s:I, s:o, s:I, s:I, s:o}", "id", (json_int_t) class->id, "name",
+    return json_pack("{s:I, s:o, s:I, s:I, s:o}", "id", (json_int_t)class->id, "name",
                      ica_json_text(class->name), "size", (json_int_t)survey.size, "confirmed",
                      (json_int_t)survey.n_confirmed, "examples", examples);
 }

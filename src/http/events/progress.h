@@ -3,7 +3,6 @@
 #ifndef ICA_HTTP_EVENTS_PROGRESS_H
 #define ICA_HTTP_EVENTS_PROGRESS_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #include "application/runs/cluster_images.h"

@@ -14,7 +14,6 @@
 #define ICA_HTTP_REQUEST_BODY_MEMBERS_H
 
 #include <jansson.h>
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -3,7 +3,6 @@
 #include "http/request/json_body.h"
 
 #include <malloc.h>
-#include <stdbool.h>
 #include <string.h>
 
 #include "base/buffer.h"

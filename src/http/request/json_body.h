@@ -3,7 +3,6 @@
 #ifndef ICA_HTTP_REQUEST_JSON_BODY_H
 #define ICA_HTTP_REQUEST_JSON_BODY_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #include "http/request/request.h"

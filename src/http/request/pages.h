@@ -11,7 +11,6 @@
 #define ICA_HTTP_REQUEST_PAGES_H
 
 #include <jansson.h>
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

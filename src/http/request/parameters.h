@@ -3,7 +3,6 @@
 #ifndef ICA_HTTP_REQUEST_PARAMETERS_H
 #define ICA_HTTP_REQUEST_PARAMETERS_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #include "base/option.h"

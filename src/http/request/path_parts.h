@@ -4,7 +4,6 @@
 #ifndef ICA_HTTP_REQUEST_PATH_PARTS_H
 #define ICA_HTTP_REQUEST_PATH_PARTS_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #define ICA_MAX_HTTP_PATH       512 /* bytes with the final 0; longer paths match no route */

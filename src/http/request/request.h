@@ -7,7 +7,6 @@
 #include <jansson.h>
 #include <microhttpd.h>
 #include <stdatomic.h>
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 #include <sys/types.h>

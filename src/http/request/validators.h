@@ -5,7 +5,6 @@
 #ifndef ICA_HTTP_REQUEST_VALIDATORS_H
 #define ICA_HTTP_REQUEST_VALIDATORS_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

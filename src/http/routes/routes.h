@@ -3,8 +3,6 @@
 #ifndef ICA_HTTP_ROUTES_ROUTES_H
 #define ICA_HTTP_ROUTES_ROUTES_H
 
-#include <stdbool.h>
-
 #include "http/replies/reply.h"
 #include "http/request/json_body.h"
 

@@ -3,8 +3,6 @@
 #ifndef ICA_HTTP_ROUTES_STATIC_FILES_H
 #define ICA_HTTP_ROUTES_STATIC_FILES_H
 
-#include <stdbool.h>
-
 #include "http/replies/reply.h"
 #include "http/routes/embedded.h"
 

@@ -3,7 +3,6 @@
 #ifndef ICA_HTTP_SERVER_CONFIG_H
 #define ICA_HTTP_SERVER_CONFIG_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

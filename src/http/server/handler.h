@@ -4,7 +4,6 @@
 #define ICA_HTTP_SERVER_HANDLER_H
 
 #include <microhttpd.h>
-#include <stdbool.h>
 #include <stddef.h>
 
 #include "http/server/service.h"

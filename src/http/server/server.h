@@ -7,7 +7,6 @@
 #ifndef ICA_HTTP_SERVER_SERVER_H
 #define ICA_HTTP_SERVER_SERVER_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "base/error.h"

@@ -4,7 +4,6 @@
 #ifndef ICA_HTTP_UPLOADS_HEADER_VALUE_H
 #define ICA_HTTP_UPLOADS_HEADER_VALUE_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #include "base/buffer.h"

@@ -4,7 +4,6 @@
 #ifndef ICA_HTTP_UPLOADS_MULTIPART_H
 #define ICA_HTTP_UPLOADS_MULTIPART_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

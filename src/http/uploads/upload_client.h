@@ -3,8 +3,6 @@
 #ifndef ICA_HTTP_UPLOADS_UPLOAD_CLIENT_H
 #define ICA_HTTP_UPLOADS_UPLOAD_CLIENT_H
 
-#include <stdbool.h>
-
 #include "base/buffer.h"
 #include "base/error.h"
 

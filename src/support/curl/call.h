@@ -6,7 +6,6 @@
 #define ICA_SUPPORT_CURL_CALL_H
 
 #include <curl/curl.h>
-#include <stdbool.h>
 #include <stdint.h>
 #include <sys/socket.h>
 

@@ -3,7 +3,6 @@
 #ifndef ICA_SUPPORT_CURL_RETRY_H
 #define ICA_SUPPORT_CURL_RETRY_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 /* The longest Retry-After that is waited for. */

@@ -4,7 +4,6 @@
 #define ICA_SUPPORT_CURL_URL_H
 
 #include <curl/curl.h>
-#include <stdbool.h>
 
 /* Begins as {0}. The texts are owned, and are all there if `is_web`. */
 struct ica_url {

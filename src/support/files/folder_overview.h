@@ -4,7 +4,6 @@
 #define ICA_SUPPORT_FILES_FOLDER_OVERVIEW_H
 
 #include <limits.h>
-#include <stdbool.h>
 #include <stddef.h>
 
 #include "base/error.h"

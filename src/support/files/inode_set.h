@@ -3,7 +3,6 @@
 #ifndef ICA_SUPPORT_FILES_INODE_SET_H
 #define ICA_SUPPORT_FILES_INODE_SET_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <sys/stat.h>
 

@@ -3,8 +3,6 @@
 #ifndef ICA_SUPPORT_FILES_SYSTEM_FOLDER_H
 #define ICA_SUPPORT_FILES_SYSTEM_FOLDER_H
 
-#include <stdbool.h>
-
 /* Whether folders of this name hold thumbnails, deleted files, snapshots or recovered fragments
  * rather than the user's files. */
 bool ica_is_system_folder(const char *name);

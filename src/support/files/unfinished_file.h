@@ -3,8 +3,6 @@
 #ifndef ICA_SUPPORT_FILES_UNFINISHED_FILE_H
 #define ICA_SUPPORT_FILES_UNFINISHED_FILE_H
 
-#include <stdbool.h>
-
 /* Whether the file or folder has a downloader's temporary name, or its control file beside it. */
 bool ica_is_unfinished_download(const char *path);
 

@@ -3,7 +3,6 @@
 #ifndef ICA_SUPPORT_FILES_WALK_H
 #define ICA_SUPPORT_FILES_WALK_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

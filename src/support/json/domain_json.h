@@ -4,7 +4,6 @@
 #define ICA_SUPPORT_JSON_DOMAIN_JSON_H
 
 #include <jansson.h>
-#include <stdbool.h>
 
 #include "domain/agreement/agreement.h"
 #include "domain/collection/decision.h"

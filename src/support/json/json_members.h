@@ -4,7 +4,6 @@
 #define ICA_SUPPORT_JSON_JSON_MEMBERS_H
 
 #include <jansson.h>
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -4,7 +4,6 @@
 #ifndef ICA_SUPPORT_ONNX_ONNX_WIRE_H
 #define ICA_SUPPORT_ONNX_ONNX_WIRE_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "base/buffer.h"

@@ -36,14 +36,8 @@ struct rule {
     uint32_t wanted;
 };
 
-#define ANY(name)                                                                                  \
-    {                                                                                              \
-        .call = SYS_##name                                                                         \
-    }
-#define IF(name, position, bits, wanted)                                                           \
-    {                                                                                              \
-        SYS_##name, position, bits, wanted                                                         \
-    }
+#define ANY(name)                        {.call = SYS_##name}
+#define IF(name, position, bits, wanted) {SYS_##name, position, bits, wanted}
 
 /* Memory, time, threads, and I/O on open descriptors. */
 static const struct rule computing[] = {
@@ -131,7 +125,7 @@ static const struct rule starting[] = {
 #define N_RULES      (ICA_ARRAY_LEN(computing) + ICA_ARRAY_LEN(reading) + ICA_ARRAY_LEN(starting))
 #define MAX_PROGRAM  (N_RULES * MAX_PER_RULE + 5)
 
-#define LOAD(offset)        (struct sock_filter) BPF_STMT(BPF_LD | BPF_W | BPF_ABS, (uint32_t)(offset))
+#define LOAD(offset) (struct sock_filter) BPF_STMT(BPF_LD | BPF_W | BPF_ABS, (uint32_t)(offset))
 #define UNLESS(value, skip) (struct sock_filter) BPF_JUMP(BPF_JMP | BPF_JEQ | BPF_K, value, 0, skip)
 #define RETURN(action)      (struct sock_filter) BPF_STMT(BPF_RET | BPF_K, action)
 #define REFUSE              (SECCOMP_RET_ERRNO | ENOSYS)

@@ -4,8 +4,6 @@
 #ifndef ICA_SUPPORT_SANDBOX_SANDBOX_H
 #define ICA_SUPPORT_SANDBOX_SANDBOX_H
 
-#include <stdbool.h>
-
 enum ica_sandbox_files {
     ICA_SANDBOX_NO_FILES,     /* only files that are already open */
     ICA_SANDBOX_SYSTEM_FILES, /* also read access to system files, such as fonts and library data */

@@ -7,7 +7,6 @@
 #ifndef ICA_SUPPORT_SQL_DATABASE_H
 #define ICA_SUPPORT_SQL_DATABASE_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "base/error.h"

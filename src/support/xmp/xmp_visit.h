@@ -3,7 +3,6 @@
 #ifndef ICA_SUPPORT_XMP_XMP_VISIT_H
 #define ICA_SUPPORT_XMP_XMP_VISIT_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -4,7 +4,6 @@
  * indexes first. */
 #include "adapters/codecs/bmp/bmp_codec.h"
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 #include <stdlib.h>

@@ -3,7 +3,6 @@
 #ifndef ICA_ADAPTERS_CODECS_GIF_GIF_FRAMES_H
 #define ICA_ADAPTERS_CODECS_GIF_GIF_FRAMES_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

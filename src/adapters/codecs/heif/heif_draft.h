@@ -4,8 +4,6 @@
 #ifndef ICA_ADAPTERS_CODECS_HEIF_HEIF_DRAFT_H
 #define ICA_ADAPTERS_CODECS_HEIF_HEIF_DRAFT_H
 
-#include <stdbool.h>
-
 #include <libheif/heif.h>
 
 #include "domain/image/pixels.h"

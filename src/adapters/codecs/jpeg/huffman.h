@@ -3,7 +3,6 @@
 #ifndef ICA_ADAPTERS_CODECS_JPEG_HUFFMAN_H
 #define ICA_ADAPTERS_CODECS_JPEG_HUFFMAN_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 
@@ -79,8 +78,8 @@ ICA_HOT void ica_bits_drop(struct ica_bits *bits, unsigned n)
 #define ICA_SIXTEEN_ZEROS       0xf0 /* the only AC symbol of size 0 that does not end the block */
 
 struct ica_huffman_code {
-    _Alignas(4) uint8_t n_bits; /* bits of the code plus the value after it */
-    uint8_t length;             /* code length; all members are 0 if there is no such code */
+    alignas(4) uint8_t n_bits; /* bits of the code plus the value after it */
+    uint8_t length;            /* code length; all members are 0 if there is no such code */
     uint8_t symbol; /* the run of zeros in the upper four bits, the value's size in the lower */
 };
 

@@ -12,7 +12,6 @@
 #include <jerror.h>
 #include <jpeglib.h>
 #include <setjmp.h>
-#include <stdbool.h>
 #include <stdlib.h>
 #include <string.h>
 

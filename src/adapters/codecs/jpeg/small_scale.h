@@ -6,8 +6,6 @@
 #ifndef ICA_ADAPTERS_CODECS_JPEG_SMALL_SCALE_H
 #define ICA_ADAPTERS_CODECS_JPEG_SMALL_SCALE_H
 
-#include <stdbool.h>
-
 #include "domain/image/raster_sink.h"
 
 struct jpeg_decompress_struct;

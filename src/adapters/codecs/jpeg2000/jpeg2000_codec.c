@@ -4,7 +4,6 @@
 #include "adapters/codecs/jpeg2000/jpeg2000_codec.h"
 
 #include <openjpeg.h>
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 #include <stdlib.h>
@@ -186,7 +185,7 @@ static const uint8_t *find_extension(const uint8_t *bytes, size_t size,
 static const uint8_t *jpeg2000_exif(const uint8_t *bytes, size_t size, size_t *length)
 {
     static const char name[] = "JpgTiffExif->JP2"; /* the customary UUID for EXIF */
-    _Static_assert(sizeof name - 1 == UUID_BYTES, "a name as a number");
+    static_assert(sizeof name - 1 == UUID_BYTES, "a name as a number");
     return find_extension(bytes, size, (const uint8_t *)name, length);
 }
 

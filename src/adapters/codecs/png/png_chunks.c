@@ -2,7 +2,6 @@
 /* Finds and repairs the chunks of a PNG, and extracts its XMP, without libspng. */
 #include "adapters/codecs/png/png_chunks.h"
 
-#include <stdbool.h>
 #include <stdlib.h>
 #include <string.h>
 #include <zlib.h>

@@ -3,7 +3,6 @@
 #ifndef ICA_ADAPTERS_CODECS_PSD_PSD_FILE_H
 #define ICA_ADAPTERS_CODECS_PSD_PSD_FILE_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

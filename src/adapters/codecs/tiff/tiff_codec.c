@@ -16,9 +16,8 @@
 #define RGBA_BYTES  4
 #define STATE_BYTES (1u << 20)
 
-_Static_assert(
-    __BYTE_ORDER__ == __ORDER_LITTLE_ENDIAN__,
-    "The library's pixels are words with red in the lowest byte; we read them as bytes.");
+static_assert(__BYTE_ORDER__ == __ORDER_LITTLE_ENDIAN__,
+              "The library's pixels are words with red in the lowest byte; we read them as bytes.");
 
 /* Rows that the file keeps together. */
 static uint32_t band_rows(TIFF *tiff, uint32_t height)

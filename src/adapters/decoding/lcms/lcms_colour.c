@@ -11,7 +11,6 @@
 #include "adapters/decoding/lcms/lcms_colour.h"
 
 #include <pthread.h>
-#include <stdbool.h>
 #include <stdlib.h>
 #include <string.h>
 

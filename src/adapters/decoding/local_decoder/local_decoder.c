@@ -6,7 +6,6 @@
 #include "adapters/decoding/local_decoder/local_decoder.h"
 
 #include <inttypes.h>
-#include <stdbool.h>
 #include <stdlib.h>
 #include <string.h>
 

@@ -8,7 +8,6 @@
 #ifndef ICA_ADAPTERS_DECODING_SANDBOXED_DECODER_DECODE_MESSAGES_H
 #define ICA_ADAPTERS_DECODING_SANDBOXED_DECODER_DECODE_MESSAGES_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

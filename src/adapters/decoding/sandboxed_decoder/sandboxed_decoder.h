@@ -4,7 +4,6 @@
 #ifndef ICA_ADAPTERS_DECODING_SANDBOXED_DECODER_SANDBOXED_DECODER_H
 #define ICA_ADAPTERS_DECODING_SANDBOXED_DECODER_SANDBOXED_DECODER_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #include "ports/decoder.h"

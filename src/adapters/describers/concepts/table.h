@@ -3,7 +3,6 @@
 #ifndef ICA_ADAPTERS_DESCRIBERS_CONCEPTS_TABLE_H
 #define ICA_ADAPTERS_DESCRIBERS_CONCEPTS_TABLE_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #include "base/buffer.h"

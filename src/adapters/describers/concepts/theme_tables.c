@@ -255,7 +255,7 @@ static enum ica_status embed_scenes(const struct reader *reader, struct ica_erro
     struct ica_name *scenes = tree->names + vocabulary->n_names;
     size_t n = tree->n_names - vocabulary->n_names;
     size_t dim = vocabulary->dim;
-    char(*prompts)[ICA_MAX_NAME_PROMPT] = ica_scratch_array(scratch, 2 * n, sizeof *prompts);
+    char (*prompts)[ICA_MAX_NAME_PROMPT] = ica_scratch_array(scratch, 2 * n, sizeof *prompts);
     const char **texts = ica_scratch_array(scratch, 2 * n, sizeof *texts);
     float *rows = tree->scene_embeddings = ica_array_new(2 * n, dim * sizeof *rows);
     if (scratch->failed || !rows) {

@@ -3,7 +3,6 @@
 #ifndef ICA_ADAPTERS_DESCRIBERS_OPENAI_FAILURE_H
 #define ICA_ADAPTERS_DESCRIBERS_OPENAI_FAILURE_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #include "adapters/describers/openai/chat_request.h"

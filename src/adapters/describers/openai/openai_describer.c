@@ -2,7 +2,6 @@
 /* Keeps the settings, which never change after opening; caption_run.c does the work. */
 #include "adapters/describers/openai/openai_describer.h"
 
-#include <stdbool.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>

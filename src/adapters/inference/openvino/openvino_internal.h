@@ -4,7 +4,6 @@
 #define ICA_ADAPTERS_INFERENCE_OPENVINO_OPENVINO_INTERNAL_H
 
 #include <openvino/c/openvino.h>
-#include <stdbool.h>
 #include <stddef.h>
 
 #include "base/error.h"

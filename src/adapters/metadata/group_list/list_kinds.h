@@ -4,8 +4,6 @@
 #ifndef ICA_ADAPTERS_METADATA_GROUP_LIST_LIST_KINDS_H
 #define ICA_ADAPTERS_METADATA_GROUP_LIST_LIST_KINDS_H
 
-#include <stdbool.h>
-
 #include "domain/dataset/csv_reader.h"
 #include "ports/group_list.h"
 

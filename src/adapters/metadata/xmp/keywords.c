@@ -3,7 +3,6 @@
  * keywords; the others are derived from it. */
 #include "adapters/metadata/xmp/sidecar_parts.h"
 
-#include <stdbool.h>
 #include <string.h>
 
 #include "domain/image/photo_facts.h"

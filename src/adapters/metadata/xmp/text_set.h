@@ -3,7 +3,6 @@
 #ifndef ICA_ADAPTERS_METADATA_XMP_TEXT_SET_H
 #define ICA_ADAPTERS_METADATA_XMP_TEXT_SET_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #include "base/buffer.h"

@@ -31,7 +31,7 @@ struct ica_shape {
 };
 
 #define ICA_COUNT_OF(type, ...) (sizeof((type[]){__VA_ARGS__}) / sizeof(type))
-#define ICA_SHAPE(...)          ((struct ica_shape){ICA_COUNT_OF(int64_t, __VA_ARGS__), {__VA_ARGS__}})
+#define ICA_SHAPE(...) ((struct ica_shape){ICA_COUNT_OF(int64_t, __VA_ARGS__), {__VA_ARGS__}})
 
 /* Read a JSON object of a checkpoint. ICA_ENOTFOUND, ICA_EINVALID, ICA_ETOOLARGE, ICA_ENOMEM. */
 enum ica_status ica_checkpoint_read_json(const char *folder, const char *name, json_t **out,

@@ -4,7 +4,6 @@
 #include "adapters/model_formats/onnx/onnx_graph.h"
 
 #include <search.h>
-#include <stdbool.h>
 #include <stdlib.h>
 
 #include "base/memory.h"

@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "adapters/model_formats/onnx/onnx_graph.h"
 
-#include <stdbool.h>
 #include <string.h>
 
 #include "base/memory.h"

@@ -3,8 +3,6 @@
 #ifndef ICA_ADAPTERS_MODEL_FORMATS_TOKENIZER_JSON_PIECES_H
 #define ICA_ADAPTERS_MODEL_FORMATS_TOKENIZER_JSON_PIECES_H
 
-#include <stdbool.h>
-
 #include "base/buffer.h"
 
 struct ica_piece {

@@ -3,7 +3,6 @@
 #ifndef ICA_ADAPTERS_MODEL_FORMATS_TOKENIZER_JSON_TOKEN_MODELS_H
 #define ICA_ADAPTERS_MODEL_FORMATS_TOKENIZER_JSON_TOKEN_MODELS_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -4,8 +4,6 @@
 #ifndef ICA_ADAPTERS_MODEL_FORMATS_TOKENIZER_JSON_TOKEN_TABLE_H
 #define ICA_ADAPTERS_MODEL_FORMATS_TOKENIZER_JSON_TOKEN_TABLE_H
 
-#include <stdbool.h>
-
 #include "base/buffer.h"
 
 #define ICA_MAX_TOKENS     1000000

@@ -4,8 +4,6 @@
 #ifndef ICA_ADAPTERS_MODEL_FORMATS_TOKENIZER_JSON_UNICODE_H
 #define ICA_ADAPTERS_MODEL_FORMATS_TOKENIZER_JSON_UNICODE_H
 
-#include <stdbool.h>
-
 #include "base/buffer.h"
 
 enum ica_normal_form { ICA_FORM_NFC, ICA_FORM_NFD, ICA_FORM_NFKC, ICA_FORM_NFKD };

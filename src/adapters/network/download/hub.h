@@ -5,7 +5,6 @@
 #define ICA_ADAPTERS_NETWORK_DOWNLOAD_HUB_H
 
 #include <limits.h>
-#include <stdbool.h>
 
 #include "base/error.h"
 #include "domain/model_package.h"

@@ -3,8 +3,6 @@
 #ifndef ICA_ADAPTERS_NETWORK_DOWNLOAD_TRANSFER_H
 #define ICA_ADAPTERS_NETWORK_DOWNLOAD_TRANSFER_H
 
-#include <stdbool.h>
-
 #include "adapters/network/download/curl_downloader.h"
 #include "adapters/network/download/part_file.h"
 #include "support/curl/client.h"

@@ -3,7 +3,6 @@
 #ifndef ICA_ADAPTERS_NETWORK_FETCH_HOST_LIST_H
 #define ICA_ADAPTERS_NETWORK_FETCH_HOST_LIST_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

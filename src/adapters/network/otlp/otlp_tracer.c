@@ -6,7 +6,6 @@
 #include <inttypes.h>
 #include <jansson.h>
 #include <pthread.h>
-#include <stdbool.h>
 #include <stdlib.h>
 #include <string.h>
 #include <time.h>
@@ -141,7 +140,7 @@ static enum ica_status otlp_append_span(struct ica_buffer *out, const struct ica
 #define MAX_ANSWER_BYTES ((size_t)64 << 10)
 #define MAX_RETRIES      4
 #define FIRST_RETRY_S    1.0
-#define RANDOM_DIGITS    14 /* random digits at the end of a trace id (W3C Trace Context, level 2) */
+#define RANDOM_DIGITS 14 /* random digits at the end of a trace id (W3C Trace Context, level 2) */
 
 struct otlp_tracer {
     struct ica_tracer base;

@@ -2,7 +2,6 @@
 /* The report port in CSV (RFC 4180). */
 #include "adapters/reports/csv/csv_report.h"
 
-#include <stdbool.h>
 #include <string.h>
 
 #include "base/base64.h"

@@ -5,7 +5,6 @@
 #define ICA_ADAPTERS_REPORTS_JSON_JSON_VALUES_H
 
 #include <jansson.h>
-#include <stdbool.h>
 
 #include "base/writer.h"
 #include "domain/events/capture.h"

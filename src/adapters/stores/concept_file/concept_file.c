@@ -150,12 +150,12 @@ static enum ica_status load(struct ica_concept_store *self, struct ica_own_conce
 static json_t *write_concept(const struct ica_own_concept *concept)
 {
     json_t *prototype = ica_json_floats(concept->prototype, concept->dim);
-    return json_pack("{s:s, s:s, s:s, s:I, s:f, s:o}",             //
-                     "name", concept->name,                        //
-                     "model", concept->model_name,                 //
-                     "weights_sha256", concept->weights_sha256,    //
-                     "examples", (json_int_t) concept->n_examples, //
-                     "threshold", concept->threshold,              //
+    return json_pack("{s:s, s:s, s:s, s:I, s:f, s:o}",            //
+                     "name", concept->name,                       //
+                     "model", concept->model_name,                //
+                     "weights_sha256", concept->weights_sha256,   //
+                     "examples", (json_int_t)concept->n_examples, //
+                     "threshold", concept->threshold,             //
                      "prototype", prototype);
 }
 

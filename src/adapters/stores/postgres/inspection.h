@@ -3,8 +3,6 @@
 #ifndef ICA_ADAPTERS_STORES_POSTGRES_INSPECTION_H
 #define ICA_ADAPTERS_STORES_POSTGRES_INSPECTION_H
 
-#include <stdbool.h>
-
 #include "adapters/stores/postgres/url.h"
 
 struct ica_postgres_facts {

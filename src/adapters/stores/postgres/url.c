@@ -3,7 +3,6 @@
 #include "adapters/stores/postgres/url.h"
 
 #include <libpq-fe.h>
-#include <stdbool.h>
 #include <stdio.h>
 #include <string.h>
 

@@ -4,7 +4,6 @@
 #define ICA_ADAPTERS_STORES_S3_S3_CREDENTIALS_H
 
 #include <pthread.h>
-#include <stdbool.h>
 
 #include "adapters/stores/s3/s3_settings.h"
 #include "adapters/stores/s3/s3_xml.h"

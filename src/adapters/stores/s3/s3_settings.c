@@ -3,7 +3,6 @@
 #include "adapters/stores/s3/s3_settings.h"
 
 #include <limits.h>
-#include <stdbool.h>
 #include <stdint.h>
 #include <stdio.h>
 #include <stdlib.h>

@@ -3,8 +3,6 @@
 #ifndef ICA_ADAPTERS_STORES_S3_S3_SETTINGS_H
 #define ICA_ADAPTERS_STORES_S3_S3_SETTINGS_H
 
-#include <stdbool.h>
-
 #include "base/buffer.h"
 #include "base/error.h"
 

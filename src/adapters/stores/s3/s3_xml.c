@@ -5,7 +5,6 @@
 
 #include <expat.h>
 #include <limits.h>
-#include <stdbool.h>
 #include <stdio.h>
 #include <string.h>
 #include <time.h>

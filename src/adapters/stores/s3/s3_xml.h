@@ -3,7 +3,6 @@
 #ifndef ICA_ADAPTERS_STORES_S3_S3_XML_H
 #define ICA_ADAPTERS_STORES_S3_S3_XML_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "base/buffer.h"

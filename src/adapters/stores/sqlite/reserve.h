@@ -4,7 +4,6 @@
 #ifndef ICA_ADAPTERS_STORES_SQLITE_RESERVE_H
 #define ICA_ADAPTERS_STORES_SQLITE_RESERVE_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #define ICA_RESERVE_BYTES ((size_t)1 << 20)

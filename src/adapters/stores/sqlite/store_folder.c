@@ -17,10 +17,10 @@
 #include "base/log.h"
 #include "base/memory.h"
 
-#define STAGED(name)  ICA_STORE_STAGING "/" name
-#define PREVIOUS      STAGED("previous")
-#define RETRY_MS      20
-#define WAIT_S        2.0 /* wait for the lock of a process that is recovering the folder or exiting */
+#define STAGED(name) ICA_STORE_STAGING "/" name
+#define PREVIOUS     STAGED("previous")
+#define RETRY_MS     20
+#define WAIT_S 2.0 /* wait for the lock of a process that is recovering the folder or exiting */
 #define CHECKSUM_SIZE (ICA_SHA256_TEXT_SIZE + sizeof "  " ICA_STORE_DATABASE "\n")
 
 static enum ica_status fail(const struct ica_store_folder *folder, const char *name,

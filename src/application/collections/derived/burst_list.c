@@ -10,7 +10,7 @@
 #include "base/scratch.h"
 #include "domain/bursts/stacking.h"
 
-_Static_assert(sizeof(struct ica_burst_file) == 16, "the stored layout");
+static_assert(sizeof(struct ica_burst_file) == 16, "the stored layout");
 
 /* The photos that may be in a burst, ascending by number. */
 struct candidates {

@@ -17,7 +17,7 @@
 
 #define MAX_PATH_BYTES ((size_t)256 << 20)
 
-_Static_assert(ICA_N_MERITS <= 16 && sizeof(struct ica_listed_copy) == 32, "the stored layout");
+static_assert(ICA_N_MERITS <= 16 && sizeof(struct ica_listed_copy) == 32, "the stored layout");
 
 static struct ica_derived_result cache_entry(struct ica_collections *collections,
                                              const struct ica_collection *collection,

@@ -18,7 +18,7 @@ struct ica_adopted_groups {
         int is_broad;
         const int64_t *images; /* their numbers, the most central first */
         size_t n_images;
-    } * items;
+    } *items;
     size_t n;
 };
 

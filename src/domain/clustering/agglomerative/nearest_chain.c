@@ -18,7 +18,6 @@
 #include "domain/clustering/agglomerative/nearest_chain.h"
 
 #include <math.h>
-#include <stdbool.h>
 #include <string.h>
 
 #include "base/memory.h"

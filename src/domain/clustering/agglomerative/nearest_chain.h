@@ -3,7 +3,6 @@
 #ifndef ICA_DOMAIN_CLUSTERING_AGGLOMERATIVE_NEAREST_CHAIN_H
 #define ICA_DOMAIN_CLUSTERING_AGGLOMERATIVE_NEAREST_CHAIN_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #include "base/error.h"

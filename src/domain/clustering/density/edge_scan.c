@@ -57,7 +57,7 @@ static void run_task(void *context, size_t task)
 {
     const struct scanner *self = context;
     const uint32_t *chosen = self->scan->chosen;
-    _Alignas(ICA_PACK_ALIGNMENT) float products[ICA_PACK_ROWS * ICA_PACK_ROWS];
+    alignas(ICA_PACK_ALIGNMENT) float products[ICA_PACK_ROWS * ICA_PACK_ROWS];
     struct ica_reach_edge *found = self->found + task * TASK_PAIRS;
     size_t n_found = 0;
     size_t left = self->columns + task * ICA_PACK_ROWS;

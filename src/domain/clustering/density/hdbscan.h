@@ -3,7 +3,6 @@
 #ifndef ICA_DOMAIN_CLUSTERING_DENSITY_HDBSCAN_H
 #define ICA_DOMAIN_CLUSTERING_DENSITY_HDBSCAN_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -7,7 +7,6 @@
 #ifndef ICA_DOMAIN_CLUSTERING_DENSITY_REACH_FOREST_H
 #define ICA_DOMAIN_CLUSTERING_DENSITY_REACH_FOREST_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -3,7 +3,6 @@
 #ifndef ICA_DOMAIN_CLUSTERING_DENSITY_SPANNING_TREE_H
 #define ICA_DOMAIN_CLUSTERING_DENSITY_SPANNING_TREE_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #include "base/error.h"

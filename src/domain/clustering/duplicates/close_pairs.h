@@ -3,7 +3,6 @@
 #ifndef ICA_DOMAIN_CLUSTERING_DUPLICATES_CLOSE_PAIRS_H
 #define ICA_DOMAIN_CLUSTERING_DUPLICATES_CLOSE_PAIRS_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #include "base/error.h"

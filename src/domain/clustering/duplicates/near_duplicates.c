@@ -17,7 +17,6 @@
 #include "domain/clustering/duplicates/near_duplicates.h"
 
 #include <math.h>
-#include <stdbool.h>
 #include <stdlib.h>
 #include <string.h>
 

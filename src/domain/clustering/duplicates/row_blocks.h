@@ -4,7 +4,6 @@
 #ifndef ICA_DOMAIN_CLUSTERING_DUPLICATES_ROW_BLOCKS_H
 #define ICA_DOMAIN_CLUSTERING_DUPLICATES_ROW_BLOCKS_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #include "base/error.h"

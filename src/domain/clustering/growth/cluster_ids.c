@@ -7,7 +7,6 @@
 #include "domain/clustering/growth/cluster_ids.h"
 
 #include <inttypes.h>
-#include <stdbool.h>
 #include <stdlib.h>
 
 #include "base/order.h"

@@ -11,7 +11,6 @@
  * tree of `auto` to 0.39. */
 #include "domain/clustering/hierarchy/dendrogram.h"
 
-#include <stdbool.h>
 #include <string.h>
 
 #include "base/scratch.h"

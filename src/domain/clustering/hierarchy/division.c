@@ -12,7 +12,6 @@
 #include "domain/clustering/hierarchy/ward_tree.h"
 
 #include <math.h>
-#include <stdbool.h>
 #include <string.h>
 
 #include "base/memory.h"

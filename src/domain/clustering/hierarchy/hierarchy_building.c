@@ -10,7 +10,6 @@
 #include "domain/clustering/hierarchy/dendrogram.h"
 
 #include <math.h>
-#include <stdbool.h>
 #include <stdlib.h>
 #include <string.h>
 

@@ -7,7 +7,6 @@
 #include "domain/clustering/kmeans/centres.h"
 
 #include <math.h>
-#include <stdbool.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -119,7 +118,7 @@ enum ica_status ica_kmeans_seeds(const struct ica_distance *rows, size_t n_seeds
         if (status) {
             break;
         }
-        for (size_t d = 0; d<n_draws && * n_found> 0; d++) {
+        for (size_t d = 0; d < n_draws && *n_found > 0; d++) {
             s.draws[d] = draw(&s, left, random);
             s.n_draws = n_draws;
         }

@@ -12,7 +12,6 @@
 #include "domain/clustering/kmeans/spherical_kmeans.h"
 
 #include <math.h>
-#include <stdbool.h>
 #include <stdlib.h>
 #include <string.h>
 

@@ -3,7 +3,6 @@
 #ifndef ICA_DOMAIN_CLUSTERING_NEIGHBOURS_NEIGHBOUR_LISTS_H
 #define ICA_DOMAIN_CLUSTERING_NEIGHBOURS_NEIGHBOUR_LISTS_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

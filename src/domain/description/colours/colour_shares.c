@@ -19,7 +19,6 @@
 #include "domain/description/colours/colour_shares.h"
 
 #include <math.h>
-#include <stdbool.h>
 #include <string.h>
 
 #define CELLS_PER_SIDE 36 /* at most */

@@ -5,7 +5,6 @@
 #ifndef ICA_DOMAIN_DESCRIPTION_WORDS_NAME_TREE_H
 #define ICA_DOMAIN_DESCRIPTION_WORDS_NAME_TREE_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -4,7 +4,6 @@
 #ifndef ICA_DOMAIN_DESCRIPTION_WORDS_VOCABULARY_H
 #define ICA_DOMAIN_DESCRIPTION_WORDS_VOCABULARY_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

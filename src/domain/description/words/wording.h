@@ -4,7 +4,6 @@
 #ifndef ICA_DOMAIN_DESCRIPTION_WORDS_WORDING_H
 #define ICA_DOMAIN_DESCRIPTION_WORDS_WORDING_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #include "domain/description/colours/colour_shares.h"

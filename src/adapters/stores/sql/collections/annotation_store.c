@@ -178,7 +178,7 @@ static enum ica_status run(const struct ica_database *database, const struct wri
     "UPDATE collections SET revision = revision + 1,"                                              \
     " n_text_revisions = n_text_revisions + 1 WHERE id = ?1"
 
-_Static_assert(ICA_ANALYSIS_SHARED == 2 && ICA_ANALYSIS_SELECTIVE == 3, "write_state() has these");
+static_assert(ICA_ANALYSIS_SHARED == 2 && ICA_ANALYSIS_SELECTIVE == 3, "write_state() has these");
 
 static enum ica_status run_all(const struct ica_database *database, const struct write *write,
                                const char *const *sql, struct ica_error *err)

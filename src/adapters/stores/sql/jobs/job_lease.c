@@ -10,7 +10,7 @@
 
 #include "adapters/stores/sql/jobs/job_tables.h"
 
-static _Thread_local const struct ica_lease *bound;
+static thread_local const struct ica_lease *bound;
 
 void ica_job_lease_bind(struct ica_job_store *self, const struct ica_lease *lease)
 {
