@@ -2,9 +2,7 @@
 """What schemathesis cannot read from openapi.json: what images look like, and how to ask for
 events."""
 
-import ast
 import os
-import threading
 import zlib
 
 import schemathesis
@@ -13,19 +11,6 @@ from hypothesis import strategies
 IMAGES = os.path.join(os.path.dirname(os.path.abspath(__file__)), "..", "data", "images")
 # Too many pixels, a format that is refused, and a file without a picture in it.
 NOT_TAKEN = ("60000x60000", "half-floats", "layers-only")
-
-# The tool's threads read its own source to describe their lambdas. Python 3.11 fails with "AST
-# constructor recursion depth mismatch" when two do so at once.
-parse = ast.parse
-parsing = threading.Lock()
-
-
-def parse_alone(*arguments, **options):
-    with parsing:
-        return parse(*arguments, **options)
-
-
-ast.parse = parse_alone
 
 
 def images():
