@@ -144,7 +144,7 @@ static const char *printed_for_phones(void)
     assert_false(fflush(stdout) || dup2(fileno(file), STDOUT_FILENO) < 0);
     ica_phone_print_way("http", "192.0.2.7", 8082);
     assert_false(fflush(stdout) || dup2(saved, STDOUT_FILENO) < 0);
-    rewind(file);
+    assert_int_equal(fseek(file, 0, SEEK_SET), 0);
     text[fread(text, 1, sizeof text - 1, file)] = 0;
     assert_false(fclose(file) || close(saved));
     return text;

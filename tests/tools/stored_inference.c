@@ -21,6 +21,7 @@
 
 enum ica_status open_openvino(struct ica_inference **out,
                               struct ica_error *err) __asm__("__real_ica_openvino_inference_open");
+/* NOLINTNEXTLINE(misc-use-internal-linkage): the linker calls it. */
 enum ica_status open_stored(struct ica_inference **out,
                             struct ica_error *err) __asm__("__wrap_ica_openvino_inference_open");
 

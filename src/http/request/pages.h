@@ -25,10 +25,12 @@ struct ica_http_page {
 };
 
 /* clang-format off */
+/* NOLINTBEGIN(bugprone-macro-parentheses): a member's name cannot stand in parentheses. */
 #define ICA_HTTP_PAGE_OPTIONS(parameters, page, default_limit, max_limit)                          \
     {.name = "limit", .type = ICA_OPTION_NUMBER, .offset = offsetof(parameters, page.limit),       \
      .fallback = default_limit, .min = 1, .max = max_limit},                                       \
     {.name = "cursor", .type = ICA_OPTION_TEXT, .offset = offsetof(parameters, page.cursor)}
+/* NOLINTEND(bugprone-macro-parentheses) */
 /* clang-format on */
 
 /* Decode the cursor into `position`, the end of the previous page; "" for the first page. `list`
