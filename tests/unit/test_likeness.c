@@ -85,12 +85,12 @@ static void test_the_scale_of_an_unknown_model_follows_its_numbers_gradually(voi
             images[i][k] = (i + k) % DIM < 3;
         }
     }
-    assert_float_equal(ica_cosine_scale_of(&features).unrelated, 3.0 / DIM, 0.001);
+    assert_float_equal(ica_cosine_scale_of(&features).unrelated, 3.0 / (int)DIM, 0.001);
     images[0][DIM - 1] = -0.001F;
-    assert_float_equal(ica_cosine_scale_of(&features).unrelated, 3.0 / DIM, 0.001);
+    assert_float_equal(ica_cosine_scale_of(&features).unrelated, 3.0 / (int)DIM, 0.001);
     for (size_t i = 0; i < N_IMAGES; i++) {
         for (size_t k = 0; k < DIM; k++) {
-            images[i][k] -= 3.0F / DIM;
+            images[i][k] -= 3.0F / (float)DIM;
         }
     }
     assert_float_equal(ica_cosine_scale_of(&features).related, scale.related, 0.001);

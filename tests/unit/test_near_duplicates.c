@@ -349,7 +349,7 @@ static void test_sketches(void **state)
         assert_true(1 - product - ICA_SKETCH_SLACK <= distance);
         loss += distance - (1 - product);
     }
-    assert_true(loss / PAIRS < 0.02);
+    assert_true(loss / (double)PAIRS < 0.02);
     ica_sketch_clear(&sketch);
     ica_cosine_distance_clear(&rows);
     free(points);

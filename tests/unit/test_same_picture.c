@@ -71,8 +71,8 @@ static struct ica_miniature take(painter *paint, unsigned variant, const struct 
     for (uint32_t i = 0; i < copy->width * copy->height; i++) {
         double sum[3] = {0};
         for (uint32_t k = 0; k < FINE * FINE; k++) {
-            double x = (i % copy->width + (k % FINE + 0.5) / FINE) / copy->width;
-            double y = (i / copy->width + (k / FINE + 0.5) / FINE) / copy->height;
+            double x = (i % copy->width + (k % FINE + 0.5) / (double)FINE) / copy->width;
+            double y = (i / copy->width + (k / FINE + 0.5) / (double)FINE) / copy->height;
             double rgb[3];
             x = copy->mirrored ? 1 - x : x;
             paint(copy->cut[0] + x * (1 - copy->cut[0] - copy->cut[1]),

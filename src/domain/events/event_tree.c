@@ -109,8 +109,8 @@ enum ica_status ica_event_tree_build(struct ica_partition *partition, const stru
     free(chain);
     partition->stops[0] = partition->stops[1] = 1;
     for (size_t i = 0; i + 1 < roll->n; i++) {
-        partition->stops[0] += partition->edges[i].weight >= DAY;
-        partition->stops[1] += partition->edges[i].weight >= MOMENT;
+        partition->stops[0] += partition->edges[i].weight >= (double)DAY;
+        partition->stops[1] += partition->edges[i].weight >= (double)MOMENT;
     }
     return ica_edges_sort(partition->edges, roll->n - 1, err);
 }

@@ -104,7 +104,7 @@ static void add_gaps(const struct ica_pixels *preview, struct span columns, stru
         find_mean(preview, shifted(columns, i % SHIFTS, preview->width),
                   shifted(rows, i / SHIFTS, preview->height), shown);
         for (size_t c = 0; c < ICA_PIXELS_RGB; c++) {
-            gaps[i] += fabs(shown[c] - real[c]) / ICA_PIXELS_RGB;
+            gaps[i] += fabs(shown[c] - real[c]) / (double)ICA_PIXELS_RGB;
         }
     }
 }
