@@ -13,7 +13,8 @@ from c_checker import CLANG
 MAX_NODES = 30000
 MODEL = lint.STYLE / "analyzer_model.h"
 OPTIONS = ("--analyze", "--analyzer-output", "text", "-Wno-everything", "-fno-caret-diagnostics",
-           "-Xanalyzer", "-analyzer-werror", "-Xanalyzer", "-analyzer-config", "-Xanalyzer", f"max-nodes={MAX_NODES}")
+           "-Xanalyzer", "-analyzer-werror", "-Xanalyzer", "-analyzer-config", "-Xanalyzer", f"max-nodes={MAX_NODES}",
+           "-Xanalyzer", "-analyzer-disable-checker=unix.BlockInCriticalSection")  # it overlooks MSG_DONTWAIT
 # These parse strangers' files, so they are read even if older-files.txt names them.
 PARSERS = ("src/adapters/codecs/**/*.c", "src/http/uploads/multipart*.c")
 

@@ -159,8 +159,8 @@ static double typical_distance(const struct ica_cosine_distance *rows)
     for (size_t i = 0; i < N_DISTANCE_PAIRS; i++) {
         state = state * UINT64_C(6364136223846793005) + 1;
         size_t a = i * n / N_DISTANCE_PAIRS;
-        size_t step = n > 1 ? 1 + (size_t)(state >> 33) % (n - 1) : 0;
-        distances[i] = ica_cosine_distance_pair(rows, a, (a + step) % n);
+        size_t b = n > 1 ? (a + 1 + (size_t)(state >> 33) % (n - 1)) % n : a;
+        distances[i] = ica_cosine_distance_pair(rows, a, b);
     }
     return ica_nth_least(distances, N_DISTANCE_PAIRS, N_DISTANCE_PAIRS / 2);
 }

@@ -249,8 +249,10 @@ struct ica_graph_cache ica_graph_cache_open(const struct ica_network_config *con
         return cache;
     }
     cache.lock = open(cache.folder, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
-    (void)futimens(cache.lock, NULL); /* record the time of last use */
-    (void)flock(cache.lock, LOCK_SH);
+    if (cache.lock >= 0) {
+        (void)futimens(cache.lock, NULL); /* record the time of last use */
+        (void)flock(cache.lock, LOCK_SH);
+    }
     if (is_sealed(&cache)) {
         return cache;
     }

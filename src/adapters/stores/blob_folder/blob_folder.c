@@ -151,15 +151,15 @@ static enum ica_status list_folder(const char *folder, ica_visit_blob *visit, vo
     enum ica_status status = ICA_OK;
     DIR *directory = opendir(folder);
     struct dirent *entry;
-    while (directory && !status && (entry = readdir(directory))) {
+    int folder_fd = directory ? dirfd(directory) : -1;
+    while (folder_fd >= 0 && !status && (entry = readdir(directory))) {
         struct stat st;
-        if (fstatat(dirfd(directory), entry->d_name, &st, AT_SYMLINK_NOFOLLOW) ||
-            !S_ISREG(st.st_mode)) {
+        if (fstatat(folder_fd, entry->d_name, &st, AT_SYMLINK_NOFOLLOW) || !S_ISREG(st.st_mode)) {
             continue;
         }
         bool is_new = strncmp(entry->d_name, NEW_FILE, strlen(NEW_FILE)) == 0;
         if (is_new && time(NULL) - st.st_mtime > ABANDONED_S) {
-            (void)unlinkat(dirfd(directory), entry->d_name, 0);
+            (void)unlinkat(folder_fd, entry->d_name, 0);
         } else if (!is_new && strlen(entry->d_name) == NAME_SIZE) {
             status = visit(context, entry->d_name, (uint64_t)st.st_size, st.st_mtime, err);
         }

@@ -128,7 +128,7 @@ static enum ica_status add_missing_positions(struct mapping *mapping,
     add_rows(mapping, true, &mapping->n_known);
     size_t n = mapping->n_known;
     add_rows(mapping, false, &n);
-    if (mapping->n_known == table->n) {
+    if (table->n == 0 || mapping->n_known == table->n) {
         return ICA_OK;
     }
     enum ica_status status = place_new(mapping, config->engine, monitor, err);

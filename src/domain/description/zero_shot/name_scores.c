@@ -435,9 +435,10 @@ static void visit_block(void *context, size_t first, size_t n, struct ica_scratc
     const struct job *job = context;
     size_t dim = job->scoring->tree->vocabulary->dim;
     float *embeddings = ica_scratch_array(scratch, n, dim * sizeof *embeddings);
-    if (embeddings) {
-        ica_estimator_apply(job->estimator, first, n, embeddings, scratch);
+    if (!embeddings) {
+        return;
     }
+    ica_estimator_apply(job->estimator, first, n, embeddings, scratch);
     if (job->out && !scratch->failed) {
         score_block(job, first, n, embeddings, scratch);
     }
