@@ -303,7 +303,7 @@ enum ica_status ica_manifest_read(const char *path, struct ica_model *model,
     json_t *root = NULL;
     enum ica_status status = ica_json_file_read(path, ICA_MAX_MANIFEST_BYTES, &root, err);
     if (status) {
-        return status == ICA_ETOOLARGE ? ICA_EINVALID : status;
+        return status == ICA_ETOOLARGE ? ica_error_prefix(err, ICA_EINVALID, "%s", "") : status;
     }
     const struct ica_json_document manifest = {
         .path = path, .root = root, .err = err, .status = &status};

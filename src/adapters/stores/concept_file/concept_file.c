@@ -133,8 +133,11 @@ static enum ica_status load(struct ica_concept_store *self, struct ica_own_conce
     const struct concept_file *file = (const struct concept_file *)self;
     json_t *root = NULL;
     enum ica_status status = ica_json_file_read(file->path, MAX_FILE_BYTES, &root, err);
+    if (status == ICA_EINVALID) {
+        return ica_error_prefix(err, ICA_ECORRUPT, "%s", "");
+    }
     if (status) {
-        return status == ICA_ENOTFOUND ? ICA_OK : status == ICA_EINVALID ? ICA_ECORRUPT : status;
+        return status == ICA_ENOTFOUND ? ICA_OK : status;
     }
     status = read_list(file, root, out, err);
     json_decref(root);
