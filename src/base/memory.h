@@ -17,6 +17,11 @@ static inline size_t ica_size_min(size_t a, size_t b)
     return a < b ? a : b;
 }
 
+static inline size_t ica_size_max(size_t a, size_t b)
+{
+    return a > b ? a : b;
+}
+
 /* Zeroed array of `count` elements. NULL when memory is short or the size overflows; a count of 0
  * gives a valid pointer that must be freed like any other. */
 void *ica_array_new(size_t count, size_t element_size);

@@ -133,7 +133,8 @@ enum ica_status ica_learning_vectors_load(struct ica_learning_vectors *out,
                                           const struct ica_monitor *monitor, struct ica_error *err)
 {
     size_t n = snapshot->images->n;
-    *out = (struct ica_learning_vectors){.dim = n < 2 ? 2 : ica_size_min(n, MAX_AXES)};
+    /* Clang 19 and 22 compile `n < 2 ? 2 : ica_size_min(n, MAX_AXES)` without its lower bound. */
+    *out = (struct ica_learning_vectors){.dim = ica_size_max(2, ica_size_min(n, MAX_AXES))};
     enum ica_status status = ica_learning_vectors_count_siglip(collections, snapshot->collection.id,
                                                                &out->n_siglip, err);
     struct ica_derived_result stored =
