@@ -110,9 +110,8 @@ class EmbedOnce(unittest.TestCase):
             self.assertEqual(inferences(server.read_log()), {})
         self.assertEqual(inferences(self.log_of("collections", "update", "photos")), {"text": len(NAMES)})
         self.empty_cache()  # as on another machine
-        table = self.home / "data/concepts/typical-photo.weights.tsv"  # without it, new groups embed no phrases for details
-        self.addCleanup(table.rename(table.with_suffix(".off")).rename, table)
-        self.assertEqual(inferences(self.log_of("collections", "regroup", "photos", "--clusters", "2")), {})
+        without_details = ("--describer", "concepts", "--effort", "normal")  # whose phrases new groups would embed
+        self.assertEqual(inferences(self.log_of("collections", "regroup", "photos", "--clusters", "2", *without_details)), {})
 
 
 if __name__ == "__main__":

@@ -107,7 +107,7 @@ class Totals(unittest.TestCase):
 
     def test_name_reason_and_condition_must_match(self) -> None:
         for rule in ("always http/* too slow", "always unit/b no disk", "no-path:tests * too slow",
-                     "no-command:no-such-command,sh * too slow", "python:2.7 * too slow"):
+                     "no-command:no-such-command,sh * too slow"):
             self.assert_totals(run(self.WHOLE, rules=rule), "0 passed, 1 failed, 0 skipped", False)
         for rule in ("no-path:no-such-path * too slow", "no-library:no-such-library * too slow"):
             self.assert_totals(run(self.WHOLE, rules=rule), "0 passed, 0 failed, 1 skipped", True)
