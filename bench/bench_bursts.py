@@ -46,13 +46,13 @@ def photos_by_kind(sources: list[str], half: str) -> list[list[str]]:
             if len(found) >= 3 and zlib.crc32(kind.encode()) % 2 == (half == "test")]
 
 
-def scene_of(path: str) -> "Image.Image":
+def scene_of(path: str) -> Image.Image:
     photo = Image.open(path).convert("RGB")
     scale = MARGIN * SIDE / max(photo.size)
     return photo.resize((round(photo.width * scale), round(photo.height * scale)), Image.Resampling.LANCZOS)
 
 
-def handheld(rng: random.Random, scene: "Image.Image", shake: float = 1) -> "Image.Image":
+def handheld(rng: random.Random, scene: Image.Image, shake: float = 1) -> Image.Image:
     """One frame of the scene; `shake` 0 is a tripod."""
     width, height = round(scene.width / MARGIN), round(scene.height / MARGIN)
     angle = math.radians(shake * rng.uniform(-2, 2))
@@ -65,14 +65,14 @@ def handheld(rng: random.Random, scene: "Image.Image", shake: float = 1) -> "Ima
     return ImageEnhance.Brightness(frame).enhance(rng.uniform(0.92, 1.08))
 
 
-def blurred(rng: random.Random, frame: "Image.Image") -> "Image.Image":
+def blurred(rng: random.Random, frame: Image.Image) -> Image.Image:
     """Out of focus or shaken; slightly in two cases of three."""
     radius = rng.uniform(0.8, 1.6) if rng.random() < 2 / 3 else rng.uniform(3, 8)
     streak = rng.choice([(1.7 * radius, 0.0), (0.0, 1.7 * radius)])
     return frame.filter(ImageFilter.GaussianBlur(radius) if rng.random() < 0.5 else ImageFilter.BoxBlur(streak))
 
 
-def with_moved_part(scene: "Image.Image", centre: tuple[float, float], step: int) -> "Image.Image":
+def with_moved_part(scene: Image.Image, centre: tuple[float, float], step: int) -> Image.Image:
     """An ellipse of two fifths of each side has moved on by 2.5 % of the width for each step."""
     x, y = centre[0] * scene.width, centre[1] * scene.height
     mask = Image.new("L", scene.size)
@@ -86,10 +86,10 @@ class Camera:
 
     def __init__(self, folder: str, rng: random.Random) -> None:
         self.folder, self.rng = folder, rng
-        self.clock = datetime.datetime(2025, 1, 1, 9, tzinfo=datetime.timezone.utc)
+        self.clock = datetime.datetime(2025, 1, 1, 9, tzinfo=datetime.UTC)
         self.count = 0
 
-    def shoot(self, frame: "Image.Image", series: str, after_s: int, mark: str = "") -> None:
+    def shoot(self, frame: Image.Image, series: str, after_s: int, mark: str = "") -> None:
         self.clock += datetime.timedelta(seconds=after_s)
         self.count += 1
         amplitude = self.rng.randint(2, 8)
@@ -121,7 +121,7 @@ def shoot_burst(camera: Camera, name: str, photos: list[str]) -> None:
     camera.shoot(handheld(rng, scene_of(after)).resize(size), f"after{name}", rng.randint(1, 6))
 
 
-def shoot_items(camera: Camera, name: str, items: list["Image.Image"], backdrop: "Image.Image", share: float) -> None:
+def shoot_items(camera: Camera, name: str, items: list[Image.Image], backdrop: Image.Image, share: float) -> None:
     """Each item in the middle of the backdrop, of whose shorter side it takes `share`."""
     for i, item in enumerate(items):
         scene = backdrop.copy()

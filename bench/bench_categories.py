@@ -6,8 +6,6 @@
 
 A SET has a folder per class. STORE holds SigLIP. needs: scikit-learn
 """
-from __future__ import annotations
-
 import argparse
 import importlib
 import json

@@ -41,12 +41,12 @@ def words(rng: random.Random, n: int) -> str:
     return " ".join(word(rng) for _ in range(n))
 
 
-def write(draw: "ImageDraw.ImageDraw", x: float, y: float, text: str, size: int,
+def write(draw: ImageDraw.ImageDraw, x: float, y: float, text: str, size: int,
           colour: tuple[int, int, int] = INK, anchor: str = "la") -> None:
     draw.text((x, y), text, fill=colour, font=ImageFont.load_default(size), anchor=anchor)
 
 
-def receipt(rng: random.Random) -> "Image.Image":
+def receipt(rng: random.Random) -> Image.Image:
     """One of four shops; as many lines as the others of that shop have, more often than not."""
     shop = rng.randrange(4)
     lines = rng.choice([10 + shop, 10 + shop, 12, 16])
@@ -66,14 +66,14 @@ def receipt(rng: random.Random) -> "Image.Image":
     return page
 
 
-def scanned_receipt(rng: random.Random) -> "Image.Image":
+def scanned_receipt(rng: random.Random) -> Image.Image:
     """A little askew, on a grey ground, as scanners give them."""
     page = receipt(rng).rotate(rng.uniform(-1, 1), expand=True, fillcolor=(225, 225, 222),
                                resample=Image.Resampling.BICUBIC)
     return ImageOps.expand(page, rng.randint(0, 25), (225, 225, 222))
 
 
-def letter(rng: random.Random) -> "Image.Image":
+def letter(rng: random.Random) -> Image.Image:
     page = Image.new("RGB", (1240, 1754), "white")
     draw = ImageDraw.Draw(page)
     write(draw, 100, 80, "Example & Sons Ltd", 44)
@@ -83,7 +83,7 @@ def letter(rng: random.Random) -> "Image.Image":
     return page
 
 
-def form(rng: random.Random) -> "Image.Image":
+def form(rng: random.Random) -> Image.Image:
     """The same form, filled in by different people."""
     page = Image.new("RGB", (1000, 1400), "white")
     draw = ImageDraw.Draw(page)
@@ -96,7 +96,7 @@ def form(rng: random.Random) -> "Image.Image":
     return page
 
 
-def chat(rng: random.Random) -> "Image.Image":
+def chat(rng: random.Random) -> Image.Image:
     page = Image.new("RGB", (720, 1480), (236, 229, 221))
     draw = ImageDraw.Draw(page)
     draw.rectangle((0, 0, 720, 110), (7, 94, 84))
@@ -115,7 +115,7 @@ def chat(rng: random.Random) -> "Image.Image":
     return page
 
 
-def meme(rng: random.Random, photo: "Image.Image") -> "Image.Image":
+def meme(rng: random.Random, photo: Image.Image) -> Image.Image:
     page = ImageOps.fit(photo, (640, 480))
     draw = ImageDraw.Draw(page)
     for y in (20, 400):
@@ -124,7 +124,7 @@ def meme(rng: random.Random, photo: "Image.Image") -> "Image.Image":
     return page
 
 
-def burst(rng: random.Random, scene: "Image.Image", thing: "Image.Image") -> "Image.Image":
+def burst(rng: random.Random, scene: Image.Image, thing: Image.Image) -> Image.Image:
     """The camera moves by up to a hundredth, the thing in front by a tenth or so."""
     page = ImageOps.fit(scene, (800, 600)).crop(tuple(
         side + rng.randint(-8, 8) for side in (8, 8, 792, 592)))
@@ -134,13 +134,13 @@ def burst(rng: random.Random, scene: "Image.Image", thing: "Image.Image") -> "Im
     return page
 
 
-def saved(picture: "Image.Image", quality: int) -> bytes:
+def saved(picture: Image.Image, quality: int) -> bytes:
     file = io.BytesIO()
     picture.convert("RGB").save(file, "JPEG", quality=quality)
     return file.getvalue()
 
 
-def cut(picture: "Image.Image", share: float, rng: random.Random) -> "Image.Image":
+def cut(picture: Image.Image, share: float, rng: random.Random) -> Image.Image:
     """Up to `share` of the width and of the height go, anywhere."""
     width, height = picture.size
     x, y = share * width * rng.uniform(0.5, 1), share * height * rng.uniform(0.5, 1)
@@ -148,12 +148,12 @@ def cut(picture: "Image.Image", share: float, rng: random.Random) -> "Image.Imag
     return picture.crop((round(left), round(top), round(width - x + left), round(height - y + top)))
 
 
-def scaled(picture: "Image.Image", factor: float) -> "Image.Image":
+def scaled(picture: Image.Image, factor: float) -> Image.Image:
     return picture.resize((max(1, round(picture.width * factor)), max(1, round(picture.height * factor))),
                           Image.Resampling.LANCZOS)
 
 
-COPIES: dict[str, Callable[["Image.Image", random.Random], bytes]] = {
+COPIES: dict[str, Callable[[Image.Image, random.Random], bytes]] = {
     "half": lambda p, rng: saved(scaled(p, 0.5), 88),
     "300px": lambda p, rng: saved(scaled(p, 300 / max(p.size)), 88),
     "messenger": lambda p, rng: saved(scaled(p, min(0.8, 1600 / max(p.size))), 70),
@@ -164,7 +164,7 @@ COPIES: dict[str, Callable[["Image.Image", random.Random], bytes]] = {
     "mirrored": lambda p, rng: saved(ImageOps.mirror(p), 90),
 }
 
-DOCUMENTS: dict[str, Callable[[random.Random], "Image.Image"]] = {
+DOCUMENTS: dict[str, Callable[[random.Random], Image.Image]] = {
     "receipt": receipt, "scan": scanned_receipt, "letter": letter, "form": form, "chat": chat}
 
 
@@ -173,7 +173,7 @@ def photos_below(folders: list[str]) -> list[str]:
                   for name in names if name.lower().endswith((".jpg", ".png")))
 
 
-def pictures(options: argparse.Namespace, rng: random.Random) -> Iterator[tuple[str, "Image.Image"]]:
+def pictures(options: argparse.Namespace, rng: random.Random) -> Iterator[tuple[str, Image.Image]]:
     """Name and picture of all that are different."""
     paths = photos_below(options.folders)
     chosen = rng.sample(paths, min(options.photos, len(paths)))

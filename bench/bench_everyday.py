@@ -7,8 +7,6 @@ usage: bench_everyday.py PROGRAM [--describer NAME] [--size N] [--verbose]
 Each group of up to N photos is one run. A model-labelled key lists the words that name a kind
 itself and those that are true but vague. Any other name is wrong.
 """
-from __future__ import annotations
-
 import argparse
 import collections
 import json

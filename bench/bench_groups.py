@@ -8,8 +8,6 @@ FOLDER has one folder of photos per kind. Up to N of each kind are grouped; an i
 With --pick, each draw takes that many kinds among those that have enough photos. The program's cache embeds each photo once.
 needs: scikit-learn
 """
-from __future__ import annotations
-
 import argparse
 import json
 import pathlib

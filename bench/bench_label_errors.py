@@ -13,7 +13,7 @@ import json
 import pathlib
 import subprocess
 import tempfile
-from typing import NamedTuple, TypeAlias
+from typing import NamedTuple
 
 import numpy as np
 import numpy.typing as npt
@@ -22,8 +22,8 @@ from sklearn.linear_model import LogisticRegression
 from sklearn.metrics import average_precision_score
 from sklearn.model_selection import StratifiedKFold, cross_val_predict
 
-Floats: TypeAlias = npt.NDArray[np.float64]
-Labels: TypeAlias = npt.NDArray[np.int64]
+type Floats = npt.NDArray[np.float64]
+type Labels = npt.NDArray[np.int64]
 
 WRONG_SHARE = 0.05
 SUSPECT = 0.05  # ICA_LABEL_SUSPECT

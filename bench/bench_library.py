@@ -11,8 +11,6 @@ Groups with the same name share the credit, and a group of one photo earns none.
 --sheets draws contact sheets of 50 groups, on which to judge whether their names are true.
 needs: numpy pillow openvino "tokenizers<1" huggingface_hub
 """
-from __future__ import annotations
-
 import argparse
 import collections
 import csv
@@ -21,7 +19,7 @@ import math
 import pathlib
 import re
 import subprocess
-from typing import Any, NamedTuple, TypeAlias
+from typing import Any, NamedTuple
 
 import numpy as np
 import numpy.typing as npt
@@ -31,7 +29,7 @@ from huggingface_hub import hf_hub_download
 from PIL import Image, ImageDraw, ImageOps
 from tokenizers import Tokenizer
 
-Vector: TypeAlias = npt.NDArray[np.float32]
+type Vector = npt.NDArray[np.float32]
 
 TEXT_MODEL = "Xenova/all-MiniLM-L6-v2"
 TEXT_MODEL_REVISION = "751bff37182d3f1213fa05d7196b954e230abad9"

@@ -91,8 +91,8 @@ def send_slowly(address: str, body: bytes, end: float) -> None:
             connection.getresponse().read()
 
 
-def probe(address: str, is_over: "multiprocessing.synchronize.Event",
-          times: "multiprocessing.Queue[dict[str, list[float]]]") -> None:
+def probe(address: str, is_over: multiprocessing.synchronize.Event,
+          times: multiprocessing.Queue[dict[str, list[float]]]) -> None:
     """In a process of its own, so that the other clients do not hold it up."""
     seen: dict[str, list[float]] = {path: [] for path in PROBED}
     for path in itertools.cycle(PROBED):

@@ -8,8 +8,6 @@ server has used it before it regroups. For a real cap, give --cgroup the folder 
 memory limit, which this process may join. Own memory leaves out mapped files, which the system can
 reclaim.
 """
-from __future__ import annotations
-
 import argparse
 import contextlib
 import itertools

@@ -8,8 +8,6 @@ It uses the photo sets `concepts` and `everyday`. Each event is an afternoon of 
 six of an occasion and six of people and food, or twelve of people, food and everyday things. The thresholds were chosen
 with --free; without it, the photos of the occasions are the other ones. needs: pillow
 """
-from __future__ import annotations
-
 import argparse
 import collections
 import datetime

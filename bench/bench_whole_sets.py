@@ -11,8 +11,6 @@ process. An ungrouped image counts as a group. --scale instead times 10,000 and 
 each a blend of three images of one class.
 needs: what scoreboard.py needs
 """
-from __future__ import annotations
-
 import argparse
 import importlib
 import json

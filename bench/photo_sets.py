@@ -8,8 +8,6 @@ Without a SET, it fetches all of them. They go to $ICA_TEST_PHOTOS, by default d
 that are already there are checked and never replaced. The others are downloaded from GitHub, or,
 with --clones, read from the git clones FOLDER/OWNER/REPOSITORY.
 """
-from __future__ import annotations
-
 import argparse
 import concurrent.futures
 import csv

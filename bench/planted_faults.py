@@ -10,7 +10,6 @@ import math
 import pathlib
 import zlib
 from collections.abc import Callable
-from typing import TypeAlias
 
 import numpy as np
 import numpy.typing as npt
@@ -18,8 +17,8 @@ import photo_sets
 from PIL import Image, ImageDraw
 from scipy import signal
 
-Array: TypeAlias = npt.NDArray[np.float32]
-Random: TypeAlias = np.random.Generator
+type Array = npt.NDArray[np.float32]
+type Random = np.random.Generator
 Change = Callable[[Image.Image, Random], Image.Image]
 
 VIEW = 384

@@ -4,8 +4,6 @@
 A record is a row of a .npy file: what tests/tools/record_images.c prints, then SigLIP's embedding. It has no name,
 date or position, so a replay gives the groups and names that `cluster` gives to photos without these.
 """
-from __future__ import annotations
-
 import array
 import json
 import pathlib

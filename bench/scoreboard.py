@@ -18,8 +18,6 @@ of its broad kind. It is misplaced if at most half are. A SET with a "/" is the 
 "Into" sorts sets into the names of their classes, and "colours" groups them by colour.
 needs: numpy pillow scikit-learn igraph evoc, what bench_library.py needs, and SigLIP in $ICA_MODELS_DIR
 """
-from __future__ import annotations
-
 import argparse
 import base64
 import collections
@@ -35,7 +33,7 @@ import subprocess
 import sys
 import tempfile
 from collections.abc import Iterator
-from typing import Any, NamedTuple, TypeAlias
+from typing import Any, NamedTuple
 
 import bench_library
 import numpy as np
@@ -53,7 +51,7 @@ from tokenizers import Tokenizer
 sys.path.insert(0, str(photo_sets.ROOT / "tools/training"))
 import vocabulary
 
-Matrix: TypeAlias = npt.NDArray[Any]
+type Matrix = npt.NDArray[Any]
 
 SUITES = {
     "six": ["flowers102", "cifar100", "logos", "garments", "shoes", "cameratrap"],

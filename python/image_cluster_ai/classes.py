@@ -5,7 +5,7 @@ import os
 import warnings
 from abc import ABC, abstractmethod
 from dataclasses import dataclass
-from typing import Any, TypeAlias
+from typing import Any
 
 from .curation import Paths, Records, paths_of
 from .errors import NewClassWarning
@@ -79,4 +79,4 @@ class Classes(ABC):
         write_output(path, "json", self.classifier)
 
 
-Examples: TypeAlias = str | os.PathLike[str] | Classes
+type Examples = str | os.PathLike[str] | Classes

@@ -81,13 +81,13 @@ class Collection(Curation, Albums, Classes):
         """Rescan the folder for new, changed and deleted images."""
         self._run("update")
 
-    def grouping(self, name: int | str) -> "Collection":
+    def grouping(self, name: int | str) -> Collection:
         """The same collection, seen and corrected through the grouping with this name or number."""
         other = copy.copy(self)
         other._options = [*self._options, f"--grouping={name}"]
         return other
 
-    def regroup(self, name: str | None = None, **options: Option) -> "Collection":
+    def regroup(self, name: str | None = None, **options: Option) -> Collection:
         """Group again with these options, such as `by="colour"` or `into=["hats", "shoes"]`. With a `name`, that adds a
         grouping beside this one. Returns the collection as seen through the resulting grouping."""
         # The collection's original criterion must not be combined with the new one.
@@ -97,7 +97,7 @@ class Collection(Curation, Albums, Classes):
         self._run("regroup", name=name, **options)
         return self.grouping(json.loads(self._run("groupings", format="json"))["groupings"][-1]["id"]) if name else self
 
-    def use_as_classes(self, name: str = "classes") -> "Collection":
+    def use_as_classes(self, name: str = "classes") -> Collection:
         """Add a grouping whose classes are the current groups, and return the collection as seen through it."""
         chosen = [option.partition("=")[2] for option in self._options if option.startswith("--grouping=")]
         return self.regroup(name, classes_from=chosen[-1] if chosen else 0)

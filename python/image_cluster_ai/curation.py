@@ -8,7 +8,7 @@ from abc import ABC, abstractmethod
 from collections.abc import Iterable, Mapping
 from dataclasses import asdict, dataclass, fields
 from pathlib import Path
-from typing import TYPE_CHECKING, Any, Literal, TypeAlias, TypeVar
+from typing import TYPE_CHECKING, Any, Literal
 
 from .datasets.storage import require_pyarrow
 from .errors import InvalidInputError, NewClassWarning
@@ -19,9 +19,9 @@ from .result import Group, Quality
 if TYPE_CHECKING:
     from _typeshed import DataclassInstance
 
-Paths: TypeAlias = str | os.PathLike[str] | Iterable[str | os.PathLike[str]]
-Rows: TypeAlias = Literal["kept", "changes", "leaks"]
-Format: TypeAlias = Literal["folders", "links", "csv", "parquet", "json", "coco", "fiftyone"]
+type Paths = str | os.PathLike[str] | Iterable[str | os.PathLike[str]]
+type Rows = Literal["kept", "changes", "leaks"]
+type Format = Literal["folders", "links", "csv", "parquet", "json", "coco", "fiftyone"]
 
 _FORMAT_OF_SUFFIX: dict[str, Format] = {"": "folders", ".csv": "csv", ".parquet": "parquet", ".json": "json"}
 
@@ -86,13 +86,10 @@ class Sample:
     target: str | None
 
 
-_Row = TypeVar("_Row", bound="DataclassInstance")
-
-
-class Records(list[_Row]):
+class Records[Row: DataclassInstance](list[Row]):
     """A list of dataclasses that converts to a DataFrame."""
 
-    def __init__(self, kind: type[_Row], rows: Iterable[Mapping[str, Any]]) -> None:
+    def __init__(self, kind: type[Row], rows: Iterable[Mapping[str, Any]]) -> None:
         self.columns: list[str] = [field.name for field in fields(kind)]
         super().__init__(kind(*(row[name] for name in self.columns)) for row in rows)
 

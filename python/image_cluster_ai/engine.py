@@ -115,7 +115,7 @@ class Engine:
             watching.call("icai_run_cluster", run, ctypes.byref(result))
         return Result(result, self, self._files + inputs.files())
 
-    def features(self, names: Sequence[str], contents: Iterable[bytes], **options: Option) -> "pa.Table":
+    def features(self, names: Sequence[str], contents: Iterable[bytes], **options: Option) -> pa.Table:
         """A row of `features.schema()` for each image file in a batch. An image that cannot be read has only `path`
         and `error`. Needs pyarrow."""
         from . import features
@@ -128,7 +128,7 @@ class Engine:
         with self._run([], _Purpose.CLUSTER, False, options) as (_, run):
             return int(native.library.icai_run_siglip_budget(run))
 
-    def cluster_features(self, table: "pa.Table", *, progress: bool = True, **options: Option) -> Result:
+    def cluster_features(self, table: pa.Table, *, progress: bool = True, **options: Option) -> Result:
         """Like cluster(), but on a table from features(), so nothing is decoded or embedded again.
         Describers that need the images fall back to the stored features. An added column `siglip` can hold SigLIP's embeddings."""
         from . import features
@@ -140,11 +140,11 @@ class Engine:
                 watching.call("icai_run_cluster", run, ctypes.byref(result))
         return Result(result, self, self._files + files_among(options.values()))
 
-    def describe_features(self, table: "pa.Table", labels: npt.ArrayLike, **options: Option) -> dict[int, str]:
+    def describe_features(self, table: pa.Table, labels: npt.ArrayLike, **options: Option) -> dict[int, str]:
         """A description for each label, given a table from features() and a label for each row; negative means none."""
         return {label: group.description for label, group in self.describe_groups(table, labels, **options).items()}
 
-    def describe_groups(self, table: "pa.Table", labels: npt.ArrayLike, **options: Option) -> dict[int, Group]:
+    def describe_groups(self, table: pa.Table, labels: npt.ArrayLike, **options: Option) -> dict[int, Group]:
         """Like describe_features(), but the whole Group of each label, with its theme."""
         from . import features
 

@@ -30,7 +30,7 @@ class Form:
         name = "".join(filter(str.isprintable, name_of(image, number).decode(errors="replace")))
         return f"{number} {name}" if name in self.names else name
 
-    def batches(self, size: int) -> Iterator["Form"]:
+    def batches(self, size: int) -> Iterator[Form]:
         """One or more forms of up to `size` images, whose names stay unique. Send each before taking the next."""
         images = iter(self._images)
         first = list(islice(images, 1))

@@ -8,12 +8,12 @@ import struct
 import zlib
 from collections.abc import Iterable, Iterator
 from itertools import chain
-from typing import Any, TypeAlias
+from typing import Any
 
 import numpy as np
 
 # A path, the content of a file, a Pillow image, or an array of height x width (x 1 to 4).
-Image: TypeAlias = str | os.PathLike[str] | bytes | Any
+type Image = str | os.PathLike[str] | bytes | Any
 
 _PNG_MODES = {"1", "L", "LA", "I;16", "P", "RGB", "RGBA"}
 _PNG_COLOURS = {1: 0, 2: 4, 3: 2, 4: 6}

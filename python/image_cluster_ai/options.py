@@ -3,9 +3,8 @@
 
 import os
 from collections.abc import Iterator, Mapping
-from typing import TypeAlias
 
-Option: TypeAlias = str | int | float | bool | os.PathLike[str] | list[str] | None
+type Option = str | int | float | bool | os.PathLike[str] | list[str] | None
 
 
 def as_one_value(name: str, value: Option) -> Option:

@@ -137,7 +137,7 @@ class Collection(Curation, Albums, Classes):
         """Rescan the folder for new, changed and deleted images."""
         self._finish(self._client.read("POST", f"{self._path}/update"))
 
-    def grouping(self, name: int | str) -> "Collection":
+    def grouping(self, name: int | str) -> Collection:
         """The same collection, seen and corrected through the grouping with this name or number."""
         for known in self._read("")["groupings"]:
             if name in (known["id"], known["name"]):
@@ -146,7 +146,7 @@ class Collection(Curation, Albums, Classes):
                 return other
         raise make_error(f'Grouping "{name}" not found.', NOT_FOUND)
 
-    def regroup(self, name: str | None = None, **options: Option) -> "Collection":
+    def regroup(self, name: str | None = None, **options: Option) -> Collection:
         """Group again with these options, such as `by="colour"` or `into=["hats", "shoes"]`. With a `name`, that adds a
         grouping beside this one. Returns the collection as seen through the resulting grouping."""
         settings = {option: as_one_value(option, value) for option, value in options.items() if value is not None}
@@ -162,7 +162,7 @@ class Collection(Curation, Albums, Classes):
         self._finish(made["job"])
         return self.grouping(made["id"])
 
-    def use_as_classes(self, name: str = "classes") -> "Collection":
+    def use_as_classes(self, name: str = "classes") -> Collection:
         """Add a grouping whose classes are the current groups, and return the collection as seen through it."""
         return self.regroup(name, classes_from=self._grouping or self._read("")["groupings"][0]["id"])
 

@@ -8,7 +8,6 @@ import itertools
 import json
 import os
 import pathlib
-import shutil
 import struct
 import subprocess
 import sys
@@ -99,7 +98,7 @@ def mp4(time, duration_s=0, identifier=None):
     """An MP4 file without tracks, whose movie header has this creation time and duration."""
     def box(kind, data):
         return struct.pack(">I", len(data) + 8) + kind + data
-    seconds = int((time - datetime.datetime(1904, 1, 1, tzinfo=datetime.timezone.utc)).total_seconds())
+    seconds = int((time - datetime.datetime(1904, 1, 1, tzinfo=datetime.UTC)).total_seconds())
     matrix = struct.pack(">9I", 0x10000, 0, 0, 0, 0x10000, 0, 0, 0, 0x40000000)
     header = struct.pack(">6IH10x36s24xI", 0, seconds, seconds, 1000, 1000 * duration_s, 0x10000, 0x100, matrix, 1)
     keys = box(b"keys", struct.pack(">II", 0, 1) + box(b"mdta", b"com.apple.quicktime.content.identifier"))
@@ -174,7 +173,7 @@ def fill(roll):
         "undated": roll.receive("scan.jpg"),
     }
     # As after a download from the phone: modification times say nothing about when a file was made.
-    downloaded = datetime.datetime(2026, 1, 10, tzinfo=datetime.timezone.utc).timestamp()
+    downloaded = datetime.datetime(2026, 1, 10, tzinfo=datetime.UTC).timestamp()
     for name in [*roll.photos, video]:
         os.utime(roll.folder / name, (downloaded, downloaded))
     events = {}

@@ -15,7 +15,7 @@ DATA = pathlib.Path(support.PROGRAM).parent.parent / "share" / "image-cluster-ai
 
 
 class Handler(http.server.BaseHTTPRequestHandler):
-    server: "Hub"
+    server: Hub
 
     def do_GET(self) -> None:
         self.server.n_requests += 1

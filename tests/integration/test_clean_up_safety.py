@@ -80,7 +80,7 @@ def page(seed, lines=24):
 
 
 def clip(second, duration_s=3, identifier=None):
-    return camera_roll.mp4(START.replace(tzinfo=datetime.timezone.utc) + datetime.timedelta(seconds=second), duration_s, identifier)
+    return camera_roll.mp4(START.replace(tzinfo=datetime.UTC) + datetime.timedelta(seconds=second), duration_s, identifier)
 
 
 class Safety(CollectionTest):

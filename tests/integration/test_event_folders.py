@@ -15,7 +15,7 @@ SHOTS = {"IMG_1.jpg": ("2025-07-12T10:05+01:00", LISBON), "IMG_2.jpg": ("2025-07
          "IMG_3.jpg": ("2025-07-12T10:40+01:00", LISBON), "IMG_4.jpg": ("2025-12-03T09:00+13:00", AUCKLAND),
          "IMG_5.jpg": ("2025-12-03T09:10+13:00", AUCKLAND)}
 APPLE_MOV = pathlib.Path(__file__).parents[1] / "fuzz/mp4_date/apple.mov"  # filmed in Lisbon, exported in 2026
-DOWNLOADED = datetime.datetime(2026, 1, 10, tzinfo=datetime.timezone.utc).timestamp()
+DOWNLOADED = datetime.datetime(2026, 1, 10, tzinfo=datetime.UTC).timestamp()
 
 
 def filmed(time):

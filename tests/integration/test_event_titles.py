@@ -29,7 +29,7 @@ class Titles(CollectionTest):
         self.assertIn("Lisboa, 14 de julho de 2025", [node["description"] for node in result["hierarchy"]["nodes"]])
 
     def test_a_date_and_place_from_takeout_count(self) -> None:
-        taken = datetime.datetime(2025, 7, 17, 9, tzinfo=datetime.timezone.utc)
+        taken = datetime.datetime(2025, 7, 17, 9, tzinfo=datetime.UTC)
         latitude, longitude = camera_roll.PLACES["Lisbon"]
         facts = {"title": "scan.jpg", "photoTakenTime": {"timestamp": str(int(taken.timestamp()))},
                  "geoData": {"latitude": latitude, "longitude": longitude}}

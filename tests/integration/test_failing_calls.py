@@ -2,7 +2,6 @@
 """When a system call fails, no secret is issued and no file counts as saved."""
 import hashlib
 import os
-import shutil
 import subprocess
 from pathlib import Path
 from unittest import mock

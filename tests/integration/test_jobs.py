@@ -1,7 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
 """Collections take turns, and a job that cannot succeed is given up."""
 import os
-import shutil
 import subprocess
 import unittest
 from unittest import mock

@@ -6,8 +6,6 @@ usage: make_places.py DOWNLOAD_FOLDER
 
 needs: Debian 12, micromamba, babel==2.19.0 numpy==2.4.6 pillow==13.0.0 pyshp==3.2.0 shapely==2.2.0
 """
-from __future__ import annotations
-
 import argparse
 import bisect
 import collections

@@ -1,7 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
 """The outlines of districts, islands, parks and landscapes, for make_places.py. Shapes are in degrees."""
-from __future__ import annotations
-
 import dataclasses
 import enum
 import importlib

@@ -11,8 +11,6 @@ everyday class: for each of the classifier's thousand classes, a step from the m
 towards its row, with the scatter of real photos. The drawings of samples/ are negatives too.
 Deterministic on one machine.
 """
-from __future__ import annotations
-
 import base64
 import pathlib
 import re

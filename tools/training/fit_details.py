@@ -10,8 +10,6 @@ src/domain/description/phrase_fit.c, and how often details are true by their cro
 --sheets draws the groups with the proposals that have no verdict yet.
 needs: numpy pillow scikit-learn, and SigLIP in $ICA_MODELS_DIR
 """
-from __future__ import annotations
-
 import argparse
 import collections
 import importlib

@@ -4,11 +4,9 @@
 
 Deterministic on one machine.
 """
-from __future__ import annotations
-
 import pathlib
 import struct
-from typing import Any, TypeAlias
+from typing import Any
 
 import fit_concepts
 import numpy as np
@@ -17,7 +15,7 @@ import training_data
 from training_data import SIGLIP
 from vocabulary import TABLES
 
-Matrix: TypeAlias = npt.NDArray[Any]
+type Matrix = npt.NDArray[Any]
 
 METRIC_DIM = 256
 TEXT_POWER = 0.35  # the exponent of the text embeddings' covariance

@@ -10,8 +10,6 @@ candidates are true, by their chance. A name is true if it is true of most membe
 label, one that true-names.tsv gives for the label, or broader than those.
 needs: numpy pillow scikit-learn
 """
-from __future__ import annotations
-
 import argparse
 import collections
 import importlib

@@ -4,8 +4,6 @@
 
 Writes data/concepts/people.weights.tsv.
 """
-from __future__ import annotations
-
 import fit_concepts
 import numpy as np
 import training_data

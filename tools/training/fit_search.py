@@ -6,12 +6,10 @@ A few photos of each kind form a library, which is searched for each kind and fo
 A logistic regression per model learns which photos match. The shipped projection and everyday classes have seen
 these photos and would look too reliable, so both are learnt again without them.
 """
-from __future__ import annotations
-
 import collections
 import importlib
 from collections.abc import Iterator
-from typing import Any, NamedTuple, TypeAlias
+from typing import Any, NamedTuple
 
 import fit_concepts
 import fit_vocabulary
@@ -22,7 +20,7 @@ import vocabulary
 from training_data import Embedded, Photo, unit
 from vocabulary import Matrix
 
-Mask: TypeAlias = npt.NDArray[np.bool_]
+type Mask = npt.NDArray[np.bool_]
 
 # As in term_evidence.c and term_evidence.h
 SHARPNESS = 100.0

@@ -9,8 +9,6 @@ phrases lose their head start. The projection starts as a ridge regression and i
 its distribution over the names should be SigLIP's. The rows of the default model's classifier add synthetic
 examples of its thousand classes, most of which the photos lack.
 """
-from __future__ import annotations
-
 import importlib
 from typing import Any
 

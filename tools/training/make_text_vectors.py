@@ -7,8 +7,6 @@ usage: make_text_vectors.py MODEL_FOLDER
 The folder is the installed model's. Only new texts are encoded, by the program's own int8 encoder.
 needs: numpy openvino tokenizers
 """
-from __future__ import annotations
-
 import argparse
 import hashlib
 import importlib

@@ -1,7 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
 """The freely licensed photos that the tables are learnt from, and their embeddings."""
-from __future__ import annotations
-
 import argparse
 import json
 import pathlib

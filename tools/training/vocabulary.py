@@ -1,12 +1,10 @@
 # SPDX-License-Identifier: Apache-2.0
 """The vocabulary's tables and text embeddings in data/concepts, for the scripts that make them."""
-from __future__ import annotations
-
 import hashlib
 import pathlib
 import struct
 from collections.abc import Iterator
-from typing import NamedTuple, TypeAlias
+from typing import NamedTuple
 
 import numpy as np
 import numpy.typing as npt
@@ -18,7 +16,7 @@ KEY_DIGITS = 16
 FILE_ROWS = 5000  # keeps a file below 4 MB
 NARROW_STEP = 0.0032  # about 6 bits, which err less than the int8 text encoder does
 HEAD = struct.Struct("<8sII64s64s")
-Matrix: TypeAlias = npt.NDArray[np.float32]
+type Matrix = npt.NDArray[np.float32]
 
 
 class Entry(NamedTuple):

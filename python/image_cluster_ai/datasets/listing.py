@@ -7,7 +7,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from concurrent.futures import ThreadPoolExecutor
 from dataclasses import replace
 from itertools import islice
-from typing import NamedTuple, TypeAlias
+from typing import NamedTuple
 
 from ..errors import NOT_FOUND, Error, InvalidInputError
 from . import json_lines, names, npy
@@ -15,7 +15,7 @@ from .shard import BrokenShard, FileShard, Shard, UnsuitableFileError, reason_of
 from .storage import File, Storage, is_uri, locate, require_pyarrow
 from .webdataset import TarShard
 
-Source: TypeAlias = str | os.PathLike[str] | Iterable[str | os.PathLike[str]]
+type Source = str | os.PathLike[str] | Iterable[str | os.PathLike[str]]
 
 IMAGES_PER_SHARD = 1024
 _MAX_EXPANSIONS = 1_000_000

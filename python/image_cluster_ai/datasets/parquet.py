@@ -101,7 +101,7 @@ def _choose_column(file: File, schema: Any, column: str | None, is_named: bool) 
 
 def _vectors(array: Any) -> Iterator[Any]:
     """A NumPy array or None for each row."""
-    return iter(getattr(array, "storage", array).to_numpy(zero_copy_only=False))
+    yield from getattr(array, "storage", array).to_numpy(zero_copy_only=False)
 
 
 def _count_dimensions(file: File, parquet: Any, column: str) -> int:

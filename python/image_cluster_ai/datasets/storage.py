@@ -41,7 +41,7 @@ def is_uri(location: str) -> bool:
 
 @dataclass(frozen=True, slots=True)
 class File:
-    storage: "Storage"
+    storage: Storage
     path: str
     size: int = 0
     mtime_ns: int = 0
@@ -161,7 +161,7 @@ class _RemoteFile(io.RawIOBase):
 
 
 @functools.cache
-def _connect(storage: "RemoteStorage", _process: int) -> tuple[Any, str]:
+def _connect(storage: RemoteStorage, _process: int) -> tuple[Any, str]:
     file_systems = require_pyarrow(f"Reading {storage.prefix}", "pyarrow.fs")
     try:
         with _reaching(storage.prefix):

@@ -20,7 +20,7 @@ def _join_links(blocks: list[Any]) -> DuplicateSets:
     return duplicates.join(ray.get(block) for block in blocks)
 
 
-def find_duplicates(features: ray.data.Dataset, partitions: Partitions, **options: Option) -> "ray.ObjectRef[DuplicateSets]":
+def find_duplicates(features: ray.data.Dataset, partitions: Partitions, **options: Option) -> ray.ObjectRef[DuplicateSets]:
     """The near-duplicates of a feature table without failed rows. The result stays in the object store, away from the driver.
 
     Without a column `miniature`, the embeddings alone decide. The only option is `duplicate_threshold`; 0 finds none."""

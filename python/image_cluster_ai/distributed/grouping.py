@@ -14,7 +14,6 @@ batches, so nothing is shuffled and a huge partition needs no more memory than a
 from collections import defaultdict
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass
-from typing import TypeAlias
 
 import numpy as np
 import numpy.typing as npt
@@ -35,9 +34,9 @@ from .partitions import (
 )
 
 # Applies a function to every batch of the given columns of the feature table, and yields the results in any order.
-Scan: TypeAlias = Callable[[Callable[[pa.Table], pa.Table], Sequence[str]], Iterable[pa.Table]]
+type Scan = Callable[[Callable[[pa.Table], pa.Table], Sequence[str]], Iterable[pa.Table]]
 # Groups the rows of a table with the given options, and returns their labels.
-Join: TypeAlias = Callable[[pa.Table, Mapping[str, Option]], npt.ArrayLike]
+type Join = Callable[[pa.Table, Mapping[str, Option]], npt.ArrayLike]
 
 EXEMPLARS = 20_000  # per round
 REPRESENTATIVES = 16  # per group

@@ -2,7 +2,7 @@
 """Naming groups from the stored features of their representatives."""
 
 from collections.abc import Callable, Sequence
-from typing import NamedTuple, TypeAlias
+from typing import NamedTuple
 
 import pyarrow as pa
 import pyarrow.compute as pc
@@ -12,7 +12,7 @@ from ..options import Option
 from .grouping import Scan
 
 # Adds the column `siglip` to rows of the feature table.
-Refine: TypeAlias = Callable[[pa.Table], pa.Table]
+type Refine = Callable[[pa.Table], pa.Table]
 
 _COLUMNS = ["id", "path", "sha256", "embedding", "details"]
 _GROUPS_AT_ONCE = 1000  # groups that are described together get distinct names

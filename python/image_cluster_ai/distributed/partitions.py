@@ -2,15 +2,14 @@
 """Partitions of the embedding space: the cells of a spherical k-means that is fitted on a sample."""
 
 from dataclasses import dataclass
-from typing import TypeAlias
 
 import numpy as np
 import numpy.typing as npt
 
 from ..engine import cluster
 
-Vectors: TypeAlias = npt.NDArray[np.float32]
-Integers: TypeAlias = npt.NDArray[np.int64]
+type Vectors = npt.NDArray[np.float32]
+type Integers = npt.NDArray[np.int64]
 
 MAX_PARTITIONS = 4096
 _MIN_PARTITIONS = 16

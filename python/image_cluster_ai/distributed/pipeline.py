@@ -108,7 +108,7 @@ def _report(table: FeatureTable, groups: Groups, source: Source, engine: Engine)
                          n_errors=table.n_errors, errors=errors)
 
 
-def cluster(source: "ray.data.Dataset | datasets.Source", *, output: str | os.PathLike[str], address: str | None = None,
+def cluster(source: ray.data.Dataset | datasets.Source, *, output: str | os.PathLike[str], address: str | None = None,
             column: str | None = None, exclude: Sequence[str] = (), embeddings: bool = False,
             single_machine_limit: int = SINGLE_MACHINE_LIMIT, progress: bool = True, **options: Option) -> Summary:
     """Group, name and deduplicate a dataset on Ray, and write Parquet tables and a report to `output`.

@@ -5,7 +5,7 @@ import json
 import pickle
 from collections.abc import Callable, Mapping, Sequence
 from pathlib import Path
-from typing import Any, NamedTuple, TypeVar
+from typing import Any, NamedTuple
 
 import numpy as np
 import numpy.typing as npt
@@ -27,7 +27,6 @@ from .settings import Settings
 from .siglip import SiglipPass
 
 _CLASSIFIED_AT_ONCE = 4096  # images; each takes about 40 KB
-_Note = TypeVar("_Note")
 
 
 class Groups(NamedTuple):
@@ -146,8 +145,8 @@ def _paths(rows: pa.Table) -> dict[int, str]:
     return dict(zip(rows["id"].to_pylist(), rows["path"].to_pylist(), strict=True))
 
 
-def _write_parts(table: FeatureTable, assign: Callable[[pa.Table], tuple[Assignment, list[_Note]]], sets: "ray.ObjectRef[DuplicateSets]",
-                 schema: pa.Schema, unread: Sequence[str]) -> tuple[list[_Note], int]:
+def _write_parts[Note](table: FeatureTable, assign: Callable[[pa.Table], tuple[Assignment, list[Note]]], sets: ray.ObjectRef[DuplicateSets],
+                 schema: pa.Schema, unread: Sequence[str]) -> tuple[list[Note], int]:
     """Replace the results with `images` and `errors`. Returns the notes of `assign` on all parts, and the number of duplicate sets."""
     columns = [name for name in table.columns if name not in unread]
     table.output.remove_results()
@@ -168,7 +167,7 @@ def _write_parts(table: FeatureTable, assign: Callable[[pa.Table], tuple[Assignm
             outcomes.append(pickle.dumps((notes, int(found.max(initial=NO_SET)) + 1)))
         return {"outcome": outcomes}
 
-    notes: list[_Note] = []
+    notes: list[Note] = []
     n_sets = 0
     for row in tasks_over(table.parts).map_batches(write_results, batch_format="pyarrow", batch_size=None).iter_rows():
         more, count = pickle.loads(row["outcome"])

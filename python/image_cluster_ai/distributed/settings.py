@@ -33,7 +33,7 @@ class Settings:
     grouping: dict[str, Option]
 
     @classmethod
-    def of(cls, options: Mapping[str, Option]) -> "Settings":
+    def of(cls, options: Mapping[str, Option]) -> Settings:
         if unknown := [name for name in options if name not in NAMES]:
             raise InvalidInputError(f"{unknown[0]} is not an option of a distributed run. The options are: {', '.join(NAMES)}.")
         if (like := options.get("like")) is not None and not os.path.isfile(str(like)):

@@ -7,7 +7,7 @@ import warnings
 from collections import defaultdict
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import nullcontext
-from typing import Any, NamedTuple, Protocol, TypeAlias
+from typing import Any, NamedTuple, Protocol
 
 import numpy as np
 import pyarrow as pa
@@ -29,7 +29,7 @@ _IMAGES_PER_SHARD = 256
 _EMBEDDINGS_PER_SHARD = 16_384
 _MAX_CRASHES = 3  # per shard
 
-Sample: TypeAlias = Mapping[int, str]  # the paths of some images, by id
+type Sample = Mapping[int, str]  # the paths of some images, by id
 
 
 class Embedded(NamedTuple):
