@@ -205,9 +205,11 @@ static int finish(struct icai_run *run, const int32_t groups[], size_t n_groups,
     }
     if (!status) {
         options->clustering.hierarchy = !groups;
-        status = groups ? ica_run_finish_groups(run->run, groups, n_groups, NULL, options,
-                                                &result->base, &reason)
-                        : ica_run_finish(run->run, options, &result->base, &reason);
+        status = groups
+                     ? ica_run_finish_groups(run->run,
+                                             (struct ica_known_groups){.of = groups, .n = n_groups},
+                                             options, &result->base, &reason)
+                     : ica_run_finish(run->run, options, &result->base, &reason);
     }
     if (!status) {
         ica_feed_give_skipped(&run->feed, &result->base);

@@ -61,9 +61,10 @@ static enum ica_status finish_by_person(struct job *job, struct ica_error *err)
     size_t n_failed = 0;
     int32_t *one_group = ica_array_new(job->feed.n_names, sizeof *one_group);
     enum ica_status status =
-        one_group ? ica_run_finish_groups(job->run, one_group, 1, NULL, &job->settings->grouping,
-                                          &job->result, err)
-                  : ica_error_nomem(err, "the groups");
+        one_group
+            ? ica_run_finish_groups(job->run, (struct ica_known_groups){.of = one_group, .n = 1},
+                                    &job->settings->grouping, &job->result, err)
+            : ica_error_nomem(err, "the groups");
     free(one_group);
     if (!status) {
         status = ica_person_groups_find(&job->result, &job->engine, &job->feed.files,
@@ -195,8 +196,8 @@ static enum ica_status deliver(struct job *job, const struct ica_output *output,
     const struct ica_settings *settings = output->settings;
     enum ica_status status = ica_copies_inspect(&job->result, job->feed.names, false, err);
     status = status ? status
-                    : ica_output_enlarge(output, &job->result, &job->engine, &job->feed.files,
-                                         &job->progress, err);
+                    : ica_output_draw(output, &job->result, &job->engine, &job->feed.files,
+                                      &job->progress, err);
     if (status) {
         return status;
     }

@@ -2,12 +2,15 @@
 /* Where the result of `cluster` goes. */
 #include "cli/cluster_output.h"
 
+#include <fnmatch.h>
 #include <limits.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
+#include "application/describing/group_sheets.h"
 #include "application/media/gallery_pictures.h"
+#include "application/runs/run_pictures.h"
 #include "base/memory.h"
 #include "cli/console.h"
 #include "cli/copies/copy_target.h"
@@ -44,6 +47,12 @@ static enum ica_status unknown_format(const struct ica_report *const reports[], 
     return ica_error_prefix(err, status, "--format: \"%.80s\" is not one of " TABLE, name);
 }
 
+bool ica_output_has_sheets(const struct ica_settings *settings)
+{
+    return fnmatch("*.jpg", settings->gallery, FNM_CASEFOLD) == 0 ||
+           fnmatch("*.jpeg", settings->gallery, FNM_CASEFOLD) == 0;
+}
+
 enum ica_status ica_output_prepare(struct ica_output *output,
                                    const struct ica_report *const reports[],
                                    const struct ica_settings *settings, bool has_classes,
@@ -74,7 +83,8 @@ enum ica_status ica_output_prepare(struct ica_output *output,
 
 uint32_t ica_output_thumbnail_side(const struct ica_settings *settings, size_t n_files)
 {
-    if (!*settings->gallery && strcmp(settings->format, GALLERY) != 0) {
+    if ((!*settings->gallery || ica_output_has_sheets(settings)) &&
+        strcmp(settings->format, GALLERY) != 0) {
         return 0;
     }
     return n_files < SMALL_FROM_FILES  ? THUMBNAIL_SIDE
@@ -92,15 +102,45 @@ bool ica_output_has_files(const struct ica_settings *settings)
     return *ica_folders_wanted(settings, NULL).path || ica_output_thumbnail_side(settings, 0) > 0;
 }
 
-enum ica_status ica_output_enlarge(const struct ica_output *output, struct ica_result *result,
-                                   const struct ica_engine *engine, struct ica_file_source *files,
-                                   struct ica_progress *progress, struct ica_error *err)
+static enum ica_status write_sheets(const struct ica_output *output,
+                                    const struct ica_result *result,
+                                    const struct ica_engine *engine, struct ica_file_source *files,
+                                    const struct ica_monitor *monitor, struct ica_error *err)
+{
+    const char *path = output->settings->gallery;
+    struct ica_scratch memory = {0};
+    struct ica_strays strays;
+    struct ica_run_pictures pictures;
+    struct ica_pixels sheets = {0};
+    struct ica_buffer jpeg = {.max_bytes = MAX_REPORT_BYTES};
+    enum ica_status status = ICA_OK;
+    if (output->settings->skip_screenshots) {
+        status = ica_strays_find(&strays, result, output->stored, &memory, err);
+        result = &strays.rest;
+    }
+    ica_run_pictures_init(&pictures, engine, files, result, false);
+    status =
+        status ? status : ica_result_draw_sheets(result, &pictures.base, monitor, &sheets, err);
+    status = status ? status : engine->encoder->encode(&sheets, &jpeg, err);
+    status = status ? status : ica_output_file_write(path, "jpeg", jpeg.data, jpeg.size, err);
+    ica_buffer_clear(&jpeg);
+    ica_pixels_clear(&sheets);
+    ica_scratch_clear(&memory);
+    return status ? ica_error_prefix(err, status, "--gallery %.200s: ", path) : ICA_OK;
+}
+
+enum ica_status ica_output_draw(const struct ica_output *output, struct ica_result *result,
+                                const struct ica_engine *engine, struct ica_file_source *files,
+                                struct ica_progress *progress, struct ica_error *err)
 {
     struct ica_gallery_pictures pictures = {.engine = engine,
                                             .files = files,
                                             .images = result->images,
                                             .n = output->gallery ? result->n_images : 0};
-    enum ica_status status = ica_gallery_pictures_make(&pictures, &progress->monitor, err);
+    enum ica_status status =
+        output->gallery && ica_output_has_sheets(output->settings)
+            ? write_sheets(output, result, engine, files, &progress->monitor, err)
+            : ica_gallery_pictures_make(&pictures, &progress->monitor, err);
     ica_progress_erase(progress);
     return status;
 }
@@ -160,7 +200,7 @@ static enum ica_status write_gallery(const struct ica_output *output,
                                      const struct ica_result *result,
                                      const struct ica_buffer *videos, struct ica_error *err)
 {
-    if (!output->gallery) {
+    if (!output->gallery || ica_output_has_sheets(output->settings)) {
         return ICA_OK;
     }
     const char *path = output->settings->gallery;

@@ -40,12 +40,16 @@ bool ica_output_has_hierarchy(const struct ica_output *output);
 /* Whether there are folders to fill, or a gallery that lists their videos. */
 bool ica_output_has_files(const struct ica_settings *settings);
 
-/* With --gallery, replace the result's thumbnails with larger pictures for the viewer. The files
- * are decoded again for that, because a larger first decoding would change the embeddings. */
-enum ica_status ica_output_enlarge(const struct ica_output *output, struct ica_result *result,
-                                   const struct ica_engine *engine, struct ica_file_source *files,
-                                   struct ica_progress *progress,
-                                   struct ica_error *err) ICA_MUST_CHECK;
+/* Whether --gallery names a JPEG file, which gets contact sheets. */
+bool ica_output_has_sheets(const struct ica_settings *settings);
+
+/* With --gallery, write the contact sheets, or replace the result's thumbnails with larger pictures
+ * for the viewer. The files are decoded again for that, because a larger first decoding would
+ * change the embeddings. */
+enum ica_status ica_output_draw(const struct ica_output *output, struct ica_result *result,
+                                const struct ica_engine *engine, struct ica_file_source *files,
+                                struct ica_progress *progress,
+                                struct ica_error *err) ICA_MUST_CHECK;
 
 /* Say on stderr which strays are exported, or left out. */
 void ica_output_tell_strays(const struct ica_settings *settings, const struct ica_strays *strays);

@@ -20,7 +20,7 @@
 /* Borrowed for the call. */
 struct ica_describe_request {
     const struct ica_features *features;
-    const struct ica_clustering *clustering; /* only its clusters are used, not the memberships */
+    const struct ica_clustering *clustering;
     enum ica_language language;
     struct ica_pictures *pictures; /* pixels for each row; NULL if unavailable */
 };
@@ -28,11 +28,12 @@ struct ica_describe_request {
 struct ica_describer;
 
 struct ica_describer_ops {
-    const char *name; /* one of those above */
+    const char *name;     /* one of those above */
+    bool compares_groups; /* so that groups with the same caption belong together */
 
-    /* Fill `out`, one caption per cluster of the request, in their order; it comes in all zero.
-     * Fails with ICA_ECANCELLED or ICA_ENOMEM, which end the run, or with ICA_EMODEL or
-     * ICA_EUNAVAILABLE, after which the vocabulary names all clusters. */
+    /* `out` has one caption per cluster of the request, in their order. Fill those that are all
+     * zero; the others are settled. Fails with ICA_ECANCELLED or ICA_ENOMEM, which end the run, or
+     * with ICA_EMODEL or ICA_EUNAVAILABLE, after which the vocabulary names all clusters. */
     enum ica_status (*describe)(struct ica_describer *self,
                                 const struct ica_describe_request *request,
                                 const struct ica_monitor *monitor, struct ica_group_caption *out,

@@ -5,13 +5,14 @@
 #include "adapters/codecs/jpeg/jpeg_codec.h"
 #include "adapters/describers/concepts/concept_tables.h"
 #include "adapters/describers/concepts/vocabulary_tables.h"
-#include "adapters/describers/openai/openai_describer.h"
+#include "adapters/describers/openai/openai_model.h"
 #include "adapters/stores/concept_file/concept_file.h"
 #include "adapters/stores/vector_files/precomputed_vectors.h"
 #include "adapters/system/system_clock/system_clock.h"
 #include "application/describing/cached_descriptions.h"
 #include "application/describing/caption_describer.h"
 #include "application/describing/phrase_vectors.h"
+#include "application/describing/sheet_describer.h"
 #include "base/text_file.h"
 #include "cli/secret.h"
 #include "program/program.h"
@@ -51,19 +52,23 @@ static enum ica_status open_openai(struct ica_describer **out, const struct ica_
             .url = settings->openai_url,
             .model = settings->openai_model,
             .key = ica_buffer_text(&key),
-            .prompt = ica_buffer_text(&prompt),
             .encoder = &ica_jpeg_encoder,
             .clock = &ica_system_clock,
-            .n_images = (size_t)settings->openai_images,
-            .image_side = (uint32_t)settings->openai_image_side,
             .n_parallel = (size_t)settings->openai_parallel,
             .timeout_ms = (uint32_t)(settings->openai_timeout_s * 1000),
             .n_retries = (size_t)settings->openai_retries,
             .first_wait_ms = OPENAI_FIRST_WAIT_MS,
             .budget = (size_t)settings->openai_budget,
         };
-        status = ica_openai_describer_open(out, &config, err);
-        status = status ? ica_error_prefix(err, status, "--openai-url: ") : ICA_OK;
+        const struct ica_sheet_options options = {
+            .prompt = ica_buffer_text(&prompt),
+            .n_images = (size_t)settings->openai_images,
+            .image_side = (uint32_t)settings->openai_image_side,
+        };
+        struct ica_vision_model *model = NULL;
+        status = ica_openai_model_open(&model, &config, err);
+        status = status ? ica_error_prefix(err, status, "--openai-url: ")
+                        : ica_sheet_describer_open(out, model, &options, err);
     }
     ica_secret_clear(&key);
     ica_buffer_clear(&prompt);

@@ -5,6 +5,7 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { createServer } from "node:http";
 import { basename } from "node:path";
+import { json } from "node:stream/consumers";
 import { after, before } from "node:test";
 
 import { assertAccessible, eventually, pageTest } from "./support/browser.mjs";
@@ -29,10 +30,12 @@ function holdCaptions() {
 before(async () => {
   let count = 0;
   captions = createServer(async (request, response) => {
-    request.resume();
+    const keys = (await json(request)).response_format.json_schema.schema.required;
+    const control = Math.floor(keys.length / 2);
+    const names = Object.fromEntries(keys.map((key, row) => [key, row === control ? "4729" : `caption ${count++}`]));
     await gate;
     response.setHeader("content-type", "application/json");
-    response.end(JSON.stringify({ choices: [{ finish_reason: "stop", message: { content: `caption ${count++}` } }] }));
+    response.end(JSON.stringify({ choices: [{ finish_reason: "stop", message: { content: JSON.stringify(names) } }] }));
   });
   await new Promise((resolve) => { captions.listen(0, "127.0.0.1", resolve); });
   server = await Server.start("--openai-url", `http://127.0.0.1:${captions.address().port}/v1`, "--openai-model", "seer");
@@ -77,7 +80,10 @@ pageTest("groups are shown before their better names, and edits are kept", () =>
     const client = new Client(page);
     const letGo = holdCaptions();
     await client.choose(PHOTOS);
-    await client.inSettings((settings) => settings.getByLabel(t("choose.option.describer.label")).selectOption("openai"));
+    await client.inSettings(async (settings) => {
+      await settings.getByLabel(t("choose.option.describer.label")).selectOption("openai");
+      await settings.getByLabel(t("choose.option.clusters.label")).fill("3"); // or the server would merge groups first
+    });
     await client.start();
     await client.waitForResults();
     await page.getByRole("progressbar", { name: t("better.coming") }).waitFor();

@@ -67,7 +67,7 @@ static void release(struct ica_result *result)
 }
 
 /* The rows show two corgis, a pug, two hammers and a trench coat. */
-static struct ica_describe_means means_for(const struct ica_result *result)
+static struct ica_naming_input input_for(const struct ica_result *result)
 {
     static const size_t classes[N] = {263, 263, 254, 587, 587, 869};
     static float probabilities[N * N_CLASSES];
@@ -77,8 +77,7 @@ static struct ica_describe_means means_for(const struct ica_result *result)
     for (size_t row = 0; row < N; row++) {
         probabilities[row * N_CLASSES + classes[row]] = 1;
     }
-    return (struct ica_describe_means){
-        .naming = {&features, colours, &result->clustering, .scored.tree = tree}};
+    return (struct ica_naming_input){&features, colours, &result->clustering, .scored.tree = tree};
 }
 
 static void test_each_node_has_the_text_of_the_nearest_level(void **state)
@@ -86,8 +85,8 @@ static void test_each_node_has_the_text_of_the_nearest_level(void **state)
     (void)state;
     struct ica_result result;
     fill(&result);
-    const struct ica_describe_means means = means_for(&result);
-    assert_int_equal(ica_describe_result(&means, NULL, &result, NULL), ICA_OK);
+    const struct ica_naming_input input = input_for(&result);
+    assert_int_equal(ica_describe_result(&input, NULL, &result, NULL), ICA_OK);
     assert_string_equal(result.descriptions[1].text, "hammers");
     assert_string_equal(result.node_descriptions[0].text, result.descriptions[0].text);
     assert_string_equal(result.node_descriptions[1].text, "hammers");
@@ -101,74 +100,35 @@ static void test_without_a_tree_the_texts_stay_empty(void **state)
     (void)state;
     struct ica_result result;
     fill(&result);
-    assert_int_equal(ica_describe_result(&(struct ica_describe_means){0}, NULL, &result, NULL),
+    assert_int_equal(ica_describe_result(&(struct ica_naming_input){0}, NULL, &result, NULL),
                      ICA_OK);
     assert_string_equal(result.descriptions[0].text, "");
     assert_string_equal(result.node_descriptions[4].text, "");
     release(&result);
 }
 
-/* Describes the first cluster, says why not the second, and is silent on the others. */
-struct onlooker {
-    struct ica_describer base;
-    enum ica_status status;
-    size_t n_calls;
-};
-
-static enum ica_status look(struct ica_describer *self, const struct ica_describe_request *request,
-                            const struct ica_monitor *monitor, struct ica_group_caption *out,
-                            struct ica_error *err)
+static enum ica_status describe_with_captions(const struct ica_monitor *monitor,
+                                              struct ica_result *result)
 {
-    struct onlooker *onlooker = (struct onlooker *)self;
-    size_t n = request->clustering->n_clusters;
-    onlooker->n_calls++;
-    assert_true(ica_monitor_step(monitor, "describing", n, n));
-    (void)snprintf(out[0].text, sizeof out[0].text, "a photo of puppies");
-    (void)snprintf(out[1].note, sizeof out[1].note, "The picture is gone.");
-    return onlooker->status ? ica_error_set(err, onlooker->status, "No such server.") : ICA_OK;
-}
-
-static enum ica_status describe_with(struct onlooker *onlooker, const struct ica_monitor *monitor,
-                                     struct ica_result *result)
-{
-    static const struct ica_describer_ops ops = {.name = "onlooker", .describe = look};
+    static const struct ica_group_caption captions[4] = {{.text = "a photo of puppies"},
+                                                         {.note = "The picture is gone."}};
     fill(result);
-    struct ica_describe_means means = means_for(result);
-    onlooker->base.ops = &ops;
-    means.describer = &onlooker->base;
-    return ica_describe_result(&means, monitor, result, NULL);
+    struct ica_naming_input input = input_for(result);
+    input.captions = captions;
+    return ica_describe_result(&input, monitor, result, NULL);
 }
 
 static void test_the_vocabulary_names_what_a_describer_cannot(void **state)
 {
     (void)state;
     struct ica_result result;
-    struct onlooker onlooker = {0};
-    assert_int_equal(describe_with(&onlooker, NULL, &result), ICA_OK);
+    assert_int_equal(describe_with_captions(NULL, &result), ICA_OK);
     assert_string_equal(result.descriptions[0].text, "a photo of puppies");
     assert_string_equal(result.descriptions[0].note, "");
     assert_string_equal(result.descriptions[1].text, "hammers");
     assert_string_equal(result.descriptions[1].note, "The picture is gone.");
-    assert_int_equal(onlooker.n_calls, 1);
     assert_string_equal(result.node_descriptions[0].text, "a photo of puppies");
     assert_string_equal(result.node_descriptions[2].text, "dogs");
-    release(&result);
-}
-
-static void test_the_vocabulary_names_all_when_a_describer_fails(void **state)
-{
-    (void)state;
-    struct ica_result result;
-    struct onlooker onlooker = {.status = ICA_EUNAVAILABLE};
-    assert_int_equal(describe_with(&onlooker, NULL, &result), ICA_OK);
-    for (size_t i = 0; i < 4; i++) {
-        assert_string_equal(result.descriptions[i].note, "No such server.");
-    }
-    assert_string_not_equal(result.descriptions[0].text, "a photo of puppies");
-    assert_string_equal(result.descriptions[1].text, "hammers");
-    release(&result);
-    onlooker.status = ICA_ECANCELLED;
-    assert_int_equal(describe_with(&onlooker, NULL, &result), ICA_ECANCELLED);
     release(&result);
 }
 
@@ -192,14 +152,13 @@ static void test_progress_is_of_the_chosen_level_and_the_others_can_be_cancelled
 {
     (void)state;
     struct ica_result result;
-    struct onlooker onlooker = {0};
     struct watch watch = {.n_left = SIZE_MAX};
     const struct ica_monitor monitor = {.step = step, .context = &watch};
-    assert_int_equal(describe_with(&onlooker, &monitor, &result), ICA_OK);
+    assert_int_equal(describe_with_captions(&monitor, &result), ICA_OK);
     assert_int_equal(watch.done, 4);
     release(&result);
     watch = (struct watch){.n_left = SIZE_MAX - watch.n_left - 1}; /* all but the last step */
-    assert_int_equal(describe_with(&onlooker, &monitor, &result), ICA_ECANCELLED);
+    assert_int_equal(describe_with_captions(&monitor, &result), ICA_ECANCELLED);
     release(&result);
 }
 
@@ -209,7 +168,6 @@ int main(void)
         cmocka_unit_test(test_each_node_has_the_text_of_the_nearest_level),
         cmocka_unit_test(test_without_a_tree_the_texts_stay_empty),
         cmocka_unit_test(test_the_vocabulary_names_what_a_describer_cannot),
-        cmocka_unit_test(test_the_vocabulary_names_all_when_a_describer_fails),
         cmocka_unit_test(test_progress_is_of_the_chosen_level_and_the_others_can_be_cancelled),
     };
     return cmocka_run_group_tests(tests, open_shipped_vocabulary, close_shipped_vocabulary);

@@ -81,6 +81,9 @@ static enum ica_status describe(struct ica_describer *self,
     (void)err;
     for (size_t c = 0; c < request->clustering->n_clusters; c++) {
         const struct ica_cluster *cluster = &request->clustering->clusters[c];
+        if (*out[c].text) {
+            continue;
+        }
         counter->n_described++;
         (void)snprintf(cluster->n_members > 1 ? out[c].text : out[c].note, 32, "of %zu images",
                        cluster->n_members);
@@ -93,7 +96,8 @@ static void leave(struct ica_describer *self)
     (void)self;
 }
 
-static const struct ica_describer_ops ops = {"counter", describe, leave};
+static const struct ica_describer_ops ops = {
+    .name = "counter", .describe = describe, .destroy = leave};
 
 /* Describe two clusters of `rows`: the first three and the other `n` - 3. Returns how many of them
  * the describer saw. */

@@ -1,18 +1,17 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The describer "openai" against a strict stand-in for a captioning server: what it asks, and what
- * becomes of every kind of answer. */
+/* The vision model of OpenAI's protocol against a strict stand-in for a captioning server: what it
+ * asks, and what becomes of every kind of answer. */
 #include "support/cmocka_all.h"
 
 #include <jansson.h>
 #include <pthread.h>
-#include <stdatomic.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
 
 #include "adapters/codecs/jpeg/jpeg_codec.h"
-#include "adapters/describers/openai/openai_describer.h"
+#include "adapters/describers/openai/openai_model.h"
 #include "adapters/system/system_clock/system_clock.h"
 #include "base/text.h"
 #include "domain/stages.h"
@@ -25,7 +24,7 @@
     "After so many words of all kinds that the line has to be cut right in the middle of it comes"
 #define MODEL        "tiny-vision"
 #define MAX_CLUSTERS 12
-#define PER_CLUSTER  5
+#define PROMPT       "Say \"a\\b\"."
 #define MAX_PROBLEM  400
 #define JSON_TYPE    "application/json"
 #ifdef ICA_TEST_SANITIZED
@@ -36,15 +35,16 @@
 
 /* How the stand-in answers. */
 enum mode {
-    MODE_WIDTH,   /* with the width of the first picture */
-    MODE_BODY,    /* with `status`, `headers`, `type` and `body` */
-    MODE_LIMITED, /* the first request with `status` and `headers`, all others as MODE_WIDTH */
-    MODE_CUT,     /* with half of what it announces */
-    MODE_ENDLESS, /* without an end */
-    MODE_SILENT,  /* not at all */
-    MODE_DIALECT, /* as hosted models that think first */
-    MODE_THINKER, /* as local models that think first: see `thinker` */
-    MODE_LOADING, /* with 503 for `delay_ms` after the first request, then as MODE_WIDTH */
+    MODE_WIDTH,     /* with the width of the first picture */
+    MODE_BODY,      /* with `status`, `headers`, `type` and `body` */
+    MODE_LIMITED,   /* the first request with `status` and `headers`, all others as MODE_WIDTH */
+    MODE_CUT,       /* with half of what it announces */
+    MODE_ENDLESS,   /* without an end */
+    MODE_SILENT,    /* not at all */
+    MODE_DIALECT,   /* as hosted models that think first */
+    MODE_NO_SCHEMA, /* with 400 to a request that has a schema, else as MODE_WIDTH */
+    MODE_THINKER,   /* as local models that think first: see `thinker` */
+    MODE_LOADING,   /* with 503 for `delay_ms` after the first request, then as MODE_WIDTH */
 };
 
 /* What a server makes of the wish that its model does not think. */
@@ -55,17 +55,13 @@ enum thinker {
 };
 
 struct fixture {
-    struct ica_pictures pictures; /* first: the port's self */
-    atomic_uint max_side_asked;
-    size_t missing_row; /* whose picture is not there */
     struct ica_openai_config config;
     char url[64];
-    struct ica_describer *describer;
+    struct ica_vision_model *model;
     struct test_http_server *server;
-    struct ica_cluster clusters[MAX_CLUSTERS];
-    size_t members[MAX_CLUSTERS * PER_CLUSTER];
-    struct ica_group_caption out[MAX_CLUSTERS];
-    enum ica_language language;
+    struct ica_pixels pictures[MAX_CLUSTERS];
+    struct ica_vision_question questions[MAX_CLUSTERS];
+    struct ica_vision_answer out[MAX_CLUSTERS];
     struct ica_error err;
 
     /* The stand-in's; the first ones are set before requests come */
@@ -76,8 +72,7 @@ struct fixture {
     const char *headers;
     const char *type;
     const char *body;
-    size_t n_images;          /* expected in each request */
-    const char *prompt_words; /* expected in the question */
+    char made_body[400];
     pthread_mutex_t mutex;
     size_t n_now;
     size_t n_most;  /* requests at once */
@@ -155,9 +150,8 @@ static uint32_t check_picture(struct fixture *fixture, const json_t *part)
                 ica_jpeg_codec.read_header(bytes, size, &info, NULL) == ICA_OK &&
                 bytes[size - 2] == 0xFF && bytes[size - 1] == 0xD9;
     free(bytes);
-    if (!good || info.width > fixture->config.image_side ||
-        info.height > fixture->config.image_side) {
-        complain(fixture, "a picture is no JPEG of the right size");
+    if (!good) {
+        complain(fixture, "a picture is no JPEG");
         return 0;
     }
     return info.width;
@@ -170,18 +164,13 @@ static uint32_t check_content(struct fixture *fixture, const json_t *content)
     const char *type = json_string_value(json_object_get(question, "type"));
     const char *text = json_string_value(json_object_get(question, "text"));
     if (!type || strcmp(type, "text") != 0 || !text || json_object_size(question) != 2 ||
-        !strstr(text, fixture->prompt_words) || strchr(text, '{')) {
+        strcmp(text, PROMPT) != 0) {
         complain(fixture, text ? text : "there is no question");
     }
-    if (json_array_size(content) != 1 + fixture->n_images) {
-        complain(fixture, "there are more or fewer pictures than wanted");
+    if (json_array_size(content) != 2) {
+        complain(fixture, "there is not one picture");
     }
-    uint32_t first = 0;
-    for (size_t i = 1; i < json_array_size(content); i++) {
-        uint32_t width = check_picture(fixture, json_array_get(content, i));
-        first = i == 1 ? width : first;
-    }
-    return first;
+    return check_picture(fixture, json_array_get(content, 1));
 }
 
 static bool has_number(const json_t *body, const char *name, json_int_t least, json_int_t most)
@@ -196,6 +185,7 @@ struct terms {
     json_int_t max_tokens;
     bool is_hosted;
     bool forbids_thoughts;
+    bool has_schema;
 };
 
 static struct terms read_terms(struct fixture *fixture, const json_t *body, bool with_model)
@@ -208,10 +198,11 @@ static struct terms read_terms(struct fixture *fixture, const json_t *body, bool
     terms.max_tokens = json_integer_value(
         json_object_get(body, terms.is_hosted ? "max_completion_tokens" : "max_tokens"));
     bool is_steady = has_number(body, "temperature", 0, 0);
-    size_t n = 3u + with_model + is_steady + 2u * terms.forbids_thoughts;
+    terms.has_schema = json_object_get(body, "response_format") != NULL;
+    size_t n = 3u + terms.has_schema + with_model + is_steady + 2u * terms.forbids_thoughts;
     if (!json_is_false(json_object_get(body, "stream")) || terms.max_tokens < 16 ||
-        terms.max_tokens > 8192 || json_object_size(body) != n ||
-        (is_steady && (terms.is_hosted || terms.max_tokens > 2048))) {
+        terms.max_tokens > 9000 || json_object_size(body) != n ||
+        (is_steady && (terms.is_hosted || terms.max_tokens > 3000))) {
         complain(fixture, "the parameters are other ones");
     }
     return terms;
@@ -269,7 +260,7 @@ static void answer_width(int fd, uint32_t width)
     char body[200];
     snprintf(body, sizeof body,
              "{\"choices\":[{\"index\":0,\"message\":{\"role\":\"assistant\",\"content\":"
-             "\"**Things of %u**.\\n\"},\"finish_reason\":\"stop\"}]}",
+             "\"{\\\"1\\\":\\\"**Things of %u**.\\\"}\"},\"finish_reason\":\"stop\"}]}",
              width);
     test_http_answer(fd, 200, "", JSON_TYPE, body);
 }
@@ -354,6 +345,13 @@ static void answer(struct fixture *fixture, const struct test_http_request *requ
                              "supported with this model. Use 'max_completion_tokens' instead.\"}}");
         }
         break;
+    case MODE_NO_SCHEMA:
+        if (terms->has_schema) {
+            test_http_answer(fd, 400, "", JSON_TYPE, "{\"error\":\"Unknown response_format\"}");
+        } else {
+            answer_width(fd, width);
+        }
+        break;
     case MODE_THINKER:
         answer_thinker(fixture, width, terms, fd);
         break;
@@ -390,51 +388,26 @@ static void handle(void *context, const struct test_http_request *request, int f
 /* ---- The fixture -------------------------------------------------------------------------------
  */
 
-static uint32_t width_of(size_t row)
+/* Each question's picture has a width of its own. */
+static uint32_t width_of(size_t question)
 {
-    return 100 + 4 * (uint32_t)row;
-}
-
-/* The pictures port: each row's picture has a width of its own. */
-static enum ica_status get_picture(struct ica_pictures *self, size_t row,
-                                   const struct ica_picture_size *size, struct ica_pixels *out,
-                                   struct ica_error *err)
-{
-    struct fixture *fixture = (struct fixture *)self;
-    fixture->max_side_asked = size->max_side;
-    assert_int_equal(size->crop.size, 0);
-    if (row == fixture->missing_row) {
-        return ica_error_set(err, ICA_EUNAVAILABLE, "The file is gone.");
-    }
-    enum ica_status status = ica_pixels_init(out, width_of(row), 50, ICA_PIXELS_RGB, err);
-    if (!status) {
-        memset(out->samples, 120, ica_pixels_row_bytes(out) * out->height);
-    }
-    return status;
+    return 100 + 4 * (uint32_t)question;
 }
 
 static int set_up(void **state)
 {
     struct fixture *fixture = calloc(1, sizeof *fixture);
     *state = fixture;
-    fixture->pictures.get = get_picture;
-    fixture->missing_row = SIZE_MAX;
-    fixture->n_images = 3;
-    fixture->prompt_words = "(3)";
     fixture->status = 200;
     fixture->headers = "";
     fixture->type = JSON_TYPE;
     fixture->body = "";
     pthread_mutex_init(&fixture->mutex, NULL);
     for (size_t c = 0; c < MAX_CLUSTERS; c++) {
-        struct ica_cluster *cluster = &fixture->clusters[c];
-        cluster->members = &fixture->members[c * PER_CLUSTER];
-        cluster->n_members = PER_CLUSTER;
-        for (size_t m = 0; m < PER_CLUSTER; m++) {
-            cluster->members[m] = c * PER_CLUSTER + m;
-        }
-        memcpy(cluster->representatives, cluster->members, sizeof cluster->representatives);
-        cluster->n_representatives = ICA_MAX_REPRESENTATIVES;
+        struct ica_pixels *picture = &fixture->pictures[c];
+        assert_int_equal(ica_pixels_init(picture, width_of(c), 50, ICA_PIXELS_RGB, NULL), ICA_OK);
+        memset(picture->samples, 120, ica_pixels_row_bytes(picture) * picture->height);
+        fixture->questions[c] = (struct ica_vision_question){PROMPT, picture, 1};
     }
     fixture->server = test_http_server_open(handle, fixture);
     snprintf(fixture->url, sizeof fixture->url, "http://127.0.0.1:%u/v1/",
@@ -443,11 +416,8 @@ static int set_up(void **state)
         .url = fixture->url,
         .model = MODEL,
         .key = KEY,
-        .prompt = "",
         .encoder = &ica_jpeg_encoder,
         .clock = &ica_system_clock,
-        .n_images = 3,
-        .image_side = 512,
         .n_parallel = 4,
         .timeout_ms = 20000,
         .n_retries = 3,
@@ -460,40 +430,51 @@ static int set_up(void **state)
 static int tear_down(void **state)
 {
     struct fixture *fixture = *state;
-    ica_describer_destroy(fixture->describer);
+    if (fixture->model) {
+        fixture->model->destroy(fixture->model);
+    }
+    for (size_t c = 0; c < MAX_CLUSTERS; c++) {
+        ica_pixels_clear(&fixture->pictures[c]);
+    }
     test_http_server_close(fixture->server);
     pthread_mutex_destroy(&fixture->mutex);
     free(fixture);
     return 0;
 }
 
+static enum ica_status chat_once(struct fixture *fixture, size_t first, size_t n,
+                                 const struct ica_monitor *monitor)
+{
+    struct ica_vision_chat *chat = NULL;
+    enum ica_status status = fixture->model->open_chat(fixture->model, &chat, NULL);
+    if (!status) {
+        status =
+            chat->ask(chat, fixture->questions + first, n, monitor, fixture->out + first, NULL);
+        chat->close(chat);
+    }
+    return status;
+}
+
+static void open_model(struct fixture *fixture)
+{
+    if (!fixture->model) {
+        assert_int_equal(ica_openai_model_open(&fixture->model, &fixture->config, &fixture->err),
+                         ICA_OK);
+    }
+}
+
 static enum ica_status describe_watched(struct fixture *fixture, size_t n_clusters,
                                         const struct ica_monitor *monitor)
 {
-    const struct ica_clustering clustering = {
-        .n = MAX_CLUSTERS * PER_CLUSTER,
-        .n_clusters = n_clusters,
-        .clusters = fixture->clusters,
-    };
-    const struct ica_describe_request request = {
-        .clustering = &clustering,
-        .language = fixture->language,
-        .pictures = &fixture->pictures,
-    };
-    if (!fixture->describer) {
-        assert_int_equal(
-            ica_openai_describer_open(&fixture->describer, &fixture->config, &fixture->err),
-            ICA_OK);
-    }
+    open_model(fixture);
     memset(fixture->out, 0, sizeof fixture->out);
-    enum ica_status status =
-        ica_describer_describe(fixture->describer, &request, monitor, fixture->out, &fixture->err);
+    enum ica_status status = chat_once(fixture, 0, n_clusters, monitor);
     pthread_mutex_lock(&fixture->mutex);
     assert_string_equal(fixture->problem, "");
     pthread_mutex_unlock(&fixture->mutex);
     for (size_t c = 0; c < n_clusters && !status; c++) {
-        const struct ica_group_caption *d = &fixture->out[c];
-        assert_true((d->text[0] != '\0') != (d->note[0] != '\0'));
+        const struct ica_vision_answer *d = &fixture->out[c];
+        assert_true((d->names[0][0] != '\0') != (d->note[0] != '\0'));
         assert_null(strstr(d->note, KEY));
         assert_true(ica_text_is_utf8(d->note, strlen(d->note)));
     }
@@ -513,8 +494,8 @@ static size_t count(struct fixture *fixture)
 static void assert_described(const struct fixture *fixture, size_t cluster)
 {
     char text[64];
-    snprintf(text, sizeof text, "Things of %u", width_of(cluster * PER_CLUSTER));
-    assert_string_equal(fixture->out[cluster].text, text);
+    snprintf(text, sizeof text, "Things of %u", width_of(cluster));
+    assert_string_equal(fixture->out[cluster].names[0], text);
 }
 
 /* The note is a sentence that names the server and holds these words. */
@@ -539,7 +520,6 @@ static void test_each_cluster_has_its_text(void **state)
         assert_described(fixture, c);
     }
     assert_int_equal(count(fixture), MAX_CLUSTERS);
-    assert_int_equal(fixture->max_side_asked, 512);
     describe(fixture, 0);
     describe(fixture, 2); /* once more with the same describer */
     assert_described(fixture, 1);
@@ -557,24 +537,14 @@ static void test_several_at_once(void **state)
 /* One of several runs at once, as a server has them. */
 static void describe_one(void *context, size_t i)
 {
-    struct fixture *fixture = context;
-    const struct ica_clustering clustering = {
-        .n_clusters = 1,
-        .clusters = &fixture->clusters[i],
-    };
-    const struct ica_describe_request request = {
-        .clustering = &clustering,
-        .pictures = &fixture->pictures,
-    };
-    (void)ica_describer_describe(fixture->describer, &request, NULL, &fixture->out[i], NULL);
+    (void)chat_once(context, i, 1, NULL);
 }
 
 static void test_many_threads_share_it(void **state)
 {
     struct fixture *fixture = *state;
     struct ica_parallel threads = test_threads(TEST_THREADS_MAX);
-    assert_int_equal(
-        ica_openai_describer_open(&fixture->describer, &fixture->config, &fixture->err), ICA_OK);
+    open_model(fixture);
     ica_parallel_run(&threads, MAX_CLUSTERS, describe_one, fixture);
     for (size_t c = 0; c < MAX_CLUSTERS; c++) {
         assert_described(fixture, c);
@@ -591,68 +561,6 @@ static void test_one_after_another(void **state)
     assert_int_equal(fixture->n_most, 1);
 }
 
-static void test_as_many_pictures_as_there_are(void **state)
-{
-    struct fixture *fixture = *state;
-    fixture->config.n_images = 8;
-    fixture->n_images = PER_CLUSTER;
-    fixture->prompt_words = "(5)";
-    describe(fixture, 2);
-    assert_described(fixture, 1);
-    /* The others look the same. */
-    fixture->clusters[0].n_representatives = 2;
-    fixture->n_images = 2;
-    fixture->prompt_words = "(2)";
-    describe(fixture, 1);
-    fixture->clusters[0].n_representatives = 0;
-    fixture->n_images = 1;
-    fixture->prompt_words = "(1)";
-    describe(fixture, 1);
-    assert_described(fixture, 0);
-}
-
-static void test_pictures_that_are_gone(void **state)
-{
-    struct fixture *fixture = *state;
-    fixture->missing_row = 1; /* the next representative stands in */
-    describe(fixture, 1);
-    assert_described(fixture, 0);
-    fixture->missing_row = 0;
-    fixture->clusters[0].n_members = 1;
-    fixture->clusters[0].n_representatives = 1;
-    describe(fixture, 2);
-    assert_string_equal(fixture->out[0].note,
-                        "Cannot reload any image of this group: The file is gone.");
-    assert_described(fixture, 1);
-}
-
-static void test_no_pictures_at_all(void **state)
-{
-    struct fixture *fixture = *state;
-    const struct ica_clustering clustering = {.n_clusters = 1, .clusters = fixture->clusters};
-    const struct ica_describe_request request = {.clustering = &clustering};
-    assert_int_equal(
-        ica_openai_describer_open(&fixture->describer, &fixture->config, &fixture->err), ICA_OK);
-    assert_int_equal(
-        ica_describer_describe(fixture->describer, &request, NULL, fixture->out, &fixture->err),
-        ICA_EUNAVAILABLE);
-    assert_non_null(strstr(fixture->err.text, "not available"));
-    assert_int_equal(count(fixture), 0);
-}
-
-static void test_language_and_own_prompt(void **state)
-{
-    struct fixture *fixture = *state;
-    fixture->language = ICA_LANGUAGE_PT;
-    fixture->prompt_words = "Portuguese";
-    describe(fixture, 1);
-    ica_describer_destroy(fixture->describer);
-    fixture->describer = NULL;
-    fixture->config.prompt = "Say \"a\\b\" of {images} in {language}, {images}!";
-    fixture->prompt_words = "Say \"a\\b\" of 3 in Portuguese, 3!";
-    describe(fixture, 1);
-}
-
 static void test_without_key_and_model(void **state)
 {
     struct fixture *fixture = *state;
@@ -662,21 +570,49 @@ static void test_without_key_and_model(void **state)
     assert_described(fixture, 0);
 }
 
+/* `message` is JSON with ' for its quotation marks, and ` for those inside its texts. */
+static void answer_with(struct fixture *fixture, const char *message)
+{
+    char *end = fixture->made_body;
+    for (const char *part = "{'choices':[{%}]}"; *part; part++) {
+        for (const char *c = *part == '%' ? message : (char[]){*part, 0}; *c; c++) {
+            end = stpcpy(end, *c == '\'' ? "\"" : *c == '`' ? "\\\"" : (char[]){*c, 0});
+        }
+    }
+    fixture->mode = MODE_BODY;
+    fixture->body = fixture->made_body;
+    describe(fixture, 1);
+}
+
 static void test_other_shapes_of_answers(void **state)
 {
     struct fixture *fixture = *state;
-    fixture->mode = MODE_BODY;
-    fixture->body = "{\"choices\":[{\"message\":{\"content\":["
-                    "{\"type\":\"reasoning\",\"text\":\"Hm.\"},{\"type\":\"text\",\"text\":\"red "
-                    "\"},{\"type\":\"text\",\"text\":\"shoes.\"}]}}]}";
-    describe(fixture, 1);
-    assert_string_equal(fixture->out[0].text, "red shoes");
-    fixture->type = "text/plain; charset=utf-8";
-    fixture->body = "{\"choices\":[{\"message\":{\"content\":\"\\u0001c\\u00e3es\\u202e\","
-                    "\"refusal\":null}}]}";
-    describe(fixture, 1);
-    assert_string_equal(fixture->out[0].text, "c\xC3\xA3"
-                                              "es");
+    static const char *const messages[] = {
+        ("'message':{'content':[{'type':'reasoning','text':'{`1`:`cups`}'},"
+         "{'type':'text','text':'{`1`:`mu'},{'type':'text','text':'gs.`}'}]}"),
+        "'message':{'content':'{`1`:`\\\\u0001mugs\\\\u202e`}','refusal':null}",
+        "'message':{'content':'{`1`:`mugs`}','refusal':''}",
+        "'message':{'content':'<think>{`1`:`cups`}? No.</think>{`1`:`mugs`}'}",
+        "'message':{'content':'<|channel>thought\\nCups.<channel|>{`1`:`mugs`}<|im_end|>'}",
+        "'message':{'content':'<|begin_of_box|>{`1`:`<answer>mugs</answer>`}<|end_of_box|>'}",
+        "'message':{'content':'Sure! Here it is.\\n\\u0060\\u0060\\u0060json\\n{`1`: `mugs`}\\n'}",
+        "'message':{'content':'{`names`:{`1`:`mugs`}} {so}'}",
+        "'finish_reason':'stop','message':{'content':'','reasoning':'{`1`:`mugs`}'}",
+    };
+    for (size_t i = 0; i < sizeof messages / sizeof *messages; i++) {
+        answer_with(fixture, messages[i]);
+        assert_string_equal(fixture->out[0].names[0], "mugs");
+    }
+}
+
+static void test_a_server_without_schemas(void **state)
+{
+    struct fixture *fixture = *state;
+    fixture->mode = MODE_NO_SCHEMA;
+    fixture->config.n_parallel = 1;
+    describe(fixture, 3);
+    assert_described(fixture, 2);
+    assert_int_equal(count(fixture), 4); /* it is learnt once */
 }
 
 static void test_models_that_think(void **state)
@@ -708,14 +644,11 @@ static void test_local_models_that_think(void **state)
     }
 }
 
-/* Thoughts beside no words are no answer, whatever ended them. */
+/* A draft in a thought that was cut off is no answer. */
 static void test_nothing_but_thoughts(void **state)
 {
     struct fixture *fixture = *state;
-    fixture->mode = MODE_BODY;
-    fixture->body = "{\"choices\":[{\"finish_reason\":\"stop\",\"message\":{\"content\":\"\","
-                    "\"reasoning\":\"The capital is Canberra.\"}}]}";
-    describe(fixture, 1);
+    answer_with(fixture, "'finish_reason':'length','message':{'content':'Maybe {`1`:`cups`}, or'}");
     assert_note(fixture, 0, "reached the token limit");
     assert_int_equal(count(fixture), 3);
 }
@@ -771,15 +704,15 @@ static void test_answers_without_use(void **state)
         {JSON_TYPE, "\xFF\xFE", "not valid JSON"},
         {"text/html; charset=utf-8", "<html>Login</html>",
          "returned text/html that is not valid JSON"},
-        {JSON_TYPE, "[]", "no description"},
-        {JSON_TYPE, "{}", "no description"},
-        {JSON_TYPE, "{\"choices\":{}}", "no description"},
-        {JSON_TYPE, "{\"choices\":[]}", "no description"},
-        {JSON_TYPE, "{\"choices\":[{\"message\":{\"content\":null}}]}", "no description"},
-        {JSON_TYPE, "{\"choices\":[{\"message\":{\"content\":7}}]}", "no description"},
-        {JSON_TYPE, "{\"choices\":[{\"message\":{\"content\":\" \\n\"}}]}", "no description"},
-        {JSON_TYPE, "{\"choices\":[{\"message\":{\"content\":[\"a\",{}]}}]}", "no description"},
-        {JSON_TYPE, "{\"error\":\"no such image\"}", "no description: no such image."},
+        {JSON_TYPE, "[]", "names as JSON"},
+        {JSON_TYPE, "{}", "names as JSON"},
+        {JSON_TYPE, "{\"choices\":{}}", "names as JSON"},
+        {JSON_TYPE, "{\"choices\":[]}", "names as JSON"},
+        {JSON_TYPE, "{\"choices\":[{\"message\":{\"content\":null}}]}", "names as JSON"},
+        {JSON_TYPE, "{\"choices\":[{\"message\":{\"content\":7}}]}", "names as JSON"},
+        {JSON_TYPE, "{\"choices\":[{\"message\":{\"content\":\" \\n\"}}]}", "names as JSON"},
+        {JSON_TYPE, "{\"choices\":[{\"message\":{\"content\":[\"a\",{}]}}]}", "names as JSON"},
+        {JSON_TYPE, "{\"error\":\"no such image\"}", "names as JSON: no such image."},
         {JSON_TYPE, "{\"choices\":[{\"message\":{\"content\":null,\"refusal\":\"No.\"}}]}",
          "declined"},
     };
@@ -811,7 +744,7 @@ static void test_errors_with_status_200(void **state)
          4, "returned 429 (too many requests) four times: Slower."},
         {"{\"error\":{\"code\":403,\"message\":\"Flagged\"}}", 1, "returned 403 (forbidden)."},
         {"{\"error\":{\"code\":\"x\",\"message\":\"It broke\"},\"choices\":[]}", 1,
-         "returned no description: It broke."},
+         "names as JSON: It broke."},
     };
     fixture->mode = MODE_BODY;
     for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
@@ -899,6 +832,19 @@ static void test_a_wait_without_measure(void **state)
     assert_note(fixture, 0, "Retry-After of 3600 seconds");
     assert_note(fixture, MAX_CLUSTERS - 1, "Retry-After of 3600 seconds");
     assert_true(count(fixture) <= 4);
+}
+
+/* As Gemini answers. */
+static void test_a_wait_in_the_error(void **state)
+{
+    struct fixture *fixture = *state;
+    fixture->mode = MODE_BODY;
+    fixture->status = 429;
+    fixture->body =
+        "[{\"error\":{\"message\":\"Slower\",\"details\":[{},{\"retryDelay\":\"3600s\"}]}}]";
+    describe(fixture, 1);
+    assert_note(fixture, 0, "3600 seconds");
+    assert_true(fixture->out[0].is_hopeless);
 }
 
 static void test_statuses(void **state)
@@ -1127,19 +1073,18 @@ static void test_addresses(void **state)
     static const char *const good[] = {"http://localhost", "https://[::1]:8443/v1/",
                                        "HTTPS://api.example.com/openai/v1"};
     for (size_t i = 0; i < sizeof bad / sizeof *bad; i++) {
-        struct ica_describer *describer;
+        struct ica_vision_model *model;
         fixture->config.url = bad[i];
-        assert_int_equal(ica_openai_describer_open(&describer, &fixture->config, &fixture->err),
+        assert_int_equal(ica_openai_model_open(&model, &fixture->config, &fixture->err),
                          ICA_EINVALID);
-        assert_null(describer);
+        assert_null(model);
         assert_null(strstr(fixture->err.text, "secret"));
     }
     for (size_t i = 0; i < sizeof good / sizeof *good; i++) {
-        struct ica_describer *describer;
+        struct ica_vision_model *model;
         fixture->config.url = good[i];
-        assert_int_equal(ica_openai_describer_open(&describer, &fixture->config, &fixture->err),
-                         ICA_OK);
-        ica_describer_destroy(describer);
+        assert_int_equal(ica_openai_model_open(&model, &fixture->config, &fixture->err), ICA_OK);
+        model->destroy(model);
     }
 }
 
@@ -1153,8 +1098,8 @@ static void test_ways_to_give_the_address(void **state)
                  test_http_server_port(fixture->server), paths[i]);
         describe(fixture, 1);
         assert_described(fixture, 0);
-        ica_describer_destroy(fixture->describer);
-        fixture->describer = NULL;
+        fixture->model->destroy(fixture->model);
+        fixture->model = NULL;
     }
 }
 
@@ -1164,7 +1109,7 @@ static void test_ways_to_give_the_address(void **state)
 static void test_which_statuses_are_tried_again(void **state)
 {
     (void)state;
-    static const long again[] = {408, 429, 500, 502, 503, 504};
+    static const long again[] = {408, 429, 500, 502, 503, 504, 529};
     size_t n = 0;
     for (long status = 0; status < 700; status++) {
         n += ica_retry_status(status);
@@ -1203,10 +1148,8 @@ int main(void)
         TEST(test_several_at_once),
         TEST(test_many_threads_share_it),
         TEST(test_one_after_another),
-        TEST(test_as_many_pictures_as_there_are),
-        TEST(test_pictures_that_are_gone),
-        TEST(test_no_pictures_at_all),
-        TEST(test_language_and_own_prompt),
+        TEST(test_a_server_without_schemas),
+        TEST(test_a_wait_in_the_error),
         TEST(test_without_key_and_model),
         TEST(test_other_shapes_of_answers),
         TEST(test_models_that_think),

@@ -29,10 +29,13 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     ica_buffer_init(&body, size);
     if (ica_buffer_append(&body, data, size, NULL) == ICA_OK) {
         ica_chat_answer_read(&body, &answer);
-        check_line(answer.text, sizeof answer.text);
+        for (size_t i = 0; i < ICA_MAX_VISION_NAMES; i++) {
+            check_line(answer.names[i], sizeof answer.names[i]);
+        }
         check_line(answer.told, sizeof answer.told);
-        ica_caption_text_clean((const char *)data, size, answer.text);
-        check_line(answer.text, sizeof answer.text);
+        ica_caption_text_clean((const char *)data, size, answer.names[0]);
+        check_line(answer.names[0], sizeof answer.names[0]);
+        (void)ica_caption_is_name(answer.names[0]);
     }
     ica_buffer_clear(&body);
     return 0;

@@ -4,7 +4,7 @@ import threading
 import unittest
 from typing import Any
 
-from test_openai import completion, stand_in
+from test_openai import stand_in
 
 
 class SlowDescriber:
@@ -23,4 +23,4 @@ class SlowDescriber:
     def _reply(self, number: int) -> tuple[int, Any]:
         self.is_asked.set()
         self.answers.wait()
-        return 200, completion(f"{self.PREFIX} {number}")
+        return 200, self.server.names(number, lambda i: f"{self.PREFIX} {number}.{i}")

@@ -194,6 +194,20 @@ class LaterNames(Case):
         self.server.wait()
         self.assertEqual(len(slow.server.requests), n_requests)
 
+    def test_hidden_images_are_never_sent(self) -> None:
+        slow = SlowDescriber(self)
+        slow.answers.set()
+        self.start(*slow.flags)
+        self.server.wait()
+        self.decide(kind="hide", images=self.images("mug"))
+        self.decide(kind="hide", group=self.group_of("clock-1"))
+        made = self.server.send_json("POST", f"{self.path}/groupings",
+                                     {"settings": {"describer": "openai", "clusters": "3"}}, "*")
+        self.assertLess(made.status, 300, made.body)
+        self.server.wait()
+        (request,) = slow.server.requests
+        self.assertIn(b"has 2 strips", request)  # the traffic lights, and the control number
+
     @support.no_new_threads
     def test_final_names_outlast_rivals_and_exports(self) -> None:
         slow = SlowDescriber(self)

@@ -20,6 +20,7 @@ from server import SAMPLES, Server, form_of_parts, main, part, read_file
 KEY = "sk-integration-0123456789abcdef"
 OK, INVALID, NOT_FOUND, CANCELLED = 0, 2, 5, 8
 TIMEOUT_S = 240
+CONTROL_NUMBER = "4729"  # on the middle row of each sheet
 PHOTOS = [name for name in sorted(os.listdir(SAMPLES)) if name.split("-")[0] in ("balloon", "mug")]
 
 
@@ -32,11 +33,10 @@ class Captions(http.server.ThreadingHTTPServer):
     """Checks each request and answers what `reply(number)` gives: (status, document)."""
     daemon_threads = True
 
-    def __init__(self, reply=None, key=KEY, language="English", images=range(1, 4), side=512,
-                 certificate=None):
+    def __init__(self, reply=None, key=KEY, language="English", side=1536, certificate=None):
         super().__init__(("127.0.0.1", 0), Handler)
-        self.reply = reply or (lambda number: (200, completion(f"\"Caption {number}.\"\n")))
-        self.key, self.language, self.images, self.side = key, language, images, side
+        self.reply = reply or (lambda number: (200, self.names(number, lambda i: f"Caption {number}.{i}")))
+        self.key, self.language, self.side = key, language, side
         self.requests, self.problems = [], []
         self.lock = threading.Lock()
         self.url = f"http{'s' if certificate else ''}://127.0.0.1:{self.server_port}/v1"
@@ -47,6 +47,13 @@ class Captions(http.server.ThreadingHTTPServer):
             self.socket = context.wrap_socket(self.socket, server_side=True,
                                               do_handshake_on_connect=False)
 
+    def names(self, number, name_of):
+        """The answer to that request, in which the i-th group of its sheet is called name_of(i)."""
+        keys = json.loads(self.requests[number])["response_format"]["json_schema"]["schema"]["required"]
+        texts = [name_of(i) for i in range(len(keys) - 1)]
+        texts.insert(len(keys) // 2, CONTROL_NUMBER)
+        return completion(json.dumps(dict(zip(keys, texts, strict=True))))
+
     def check(self, path, headers, body):
         """Each way in which the request is not as it has to be."""
         document = json.loads(body)
@@ -56,10 +63,10 @@ class Captions(http.server.ThreadingHTTPServer):
         yield headers.get_all("Content-Type") != ["application/json"], "Content-Type"
         wanted = [f"Bearer {self.key}"] if self.key else None
         yield headers.get_all("Authorization") != wanted, "Authorization"
-        yield document.keys() != {"model", "messages", "max_tokens", "stream", "temperature"}, body
+        yield document.keys() != {"model", "messages", "max_tokens", "stream", "temperature", "response_format"}, body
         yield document["model"] != "seer", document["model"]
         yield self.language not in content[0]["text"], content[0]["text"]
-        yield len(pictures) not in self.images, f"{len(pictures)} pictures"
+        yield len(pictures) != 1, f"{len(pictures)} pictures"
         for picture in pictures:
             kind, data = picture.split(",")
             jpeg = base64.b64decode(data, validate=True)
@@ -156,9 +163,8 @@ class OpenaiTest(unittest.TestCase):
     def test_texts(self):
         with stand_in() as captions:
             clusters, _ = self.clusters("--openai-url", captions.url)
-        self.assertEqual(captions.problems, [])
-        self.assertEqual(sorted(c["description"] for c in clusters),
-                         [f"Caption {i}" for i in range(len(clusters))])
+        self.assertEqual((captions.problems, len(captions.requests)), ([], 1))
+        self.assertEqual([c["description"] for c in clusters], [f"Caption 0.{i}" for i in range(len(clusters))])
         self.assertEqual({c["description_note"] for c in clusters}, {None})
 
     def test_options_from_environment_and_files(self):
@@ -166,8 +172,7 @@ class OpenaiTest(unittest.TestCase):
         prompt.write_text("{images} Bilder, {language}!\n")
         key = self.folder / "key"
         key.write_text("another-key\n")
-        with stand_in(key="another-key", images=(1,), side=64,
-                      language="1 Bilder, Spanish!") as captions:
+        with stand_in(key="another-key", side=400, language="1 Bilder, Spanish!") as captions:
             clusters, _ = self.clusters(
                 "--openai-images", "1", "--language", "es", ICA_OPENAI_URL=captions.url,
                 ICA_OPENAI_PROMPT=str(prompt), ICA_OPENAI_KEY_FILE=str(key),
@@ -177,14 +182,12 @@ class OpenaiTest(unittest.TestCase):
 
     def test_concepts_describe_what_the_server_does_not(self):
         def reply(number):
-            return (200, completion("")) if number == 0 else (200, completion("a caption"))
+            return 200, captions.names(number, lambda i: "a caption" if (number, i) == (0, 1) else "")
         with stand_in(reply=reply) as captions:
             clusters, errors = self.clusters("--openai-url", captions.url)
-        notes = [c["description_note"] for c in clusters if c["description_note"]]
-        self.assertEqual(notes, [f"The captioning server at 127.0.0.1:{captions.server_port} "
-                                 "returned no description."])
-        self.assertIn(notes[0], errors)
-        self.assertEqual(len({c["description"] for c in clusters}), len(clusters))
+        self.assertEqual((clusters[1]["description"], clusters[1]["description_note"]), ("a caption", None))
+        self.assertEqual(clusters[0]["description_note"], "The captioning server gave no name for this group.")
+        self.assertIn(clusters[0]["description_note"], errors)
 
     def test_a_wrong_key_is_not_told(self):
         def reply(_):
@@ -197,18 +200,18 @@ class OpenaiTest(unittest.TestCase):
 
     def test_busy_then_well(self):
         def reply(number):
-            return (503, b"busy") if number < 2 else (200, completion("a caption"))
+            return (503, b"busy") if number < 2 else (200, captions.names(number, "caption {}".format))
         with stand_in(reply=reply) as captions:
             clusters, _ = self.clusters("--openai-url", captions.url)
         self.assertEqual({c["description_note"] for c in clusters}, {None})
-        self.assertEqual(len(captions.requests), len(clusters) + 2)
+        self.assertEqual(len(captions.requests), 3)
 
     def test_a_model_that_thinks_first(self):
         """As Ollama answers for one whose thoughts use up the room for the answer."""
         def reply(number):
             asked = json.loads(captions.requests[number])
             if asked.get("reasoning_effort") == "none" or asked["max_tokens"] >= 600:
-                return 200, completion("a caption")
+                return 200, captions.names(number, "caption {}".format)
             return 200, {"choices": [{"finish_reason": "length", "message": {
                 "role": "assistant", "content": "", "reasoning": "The user shows me"}}]}
         with stand_in(reply=reply) as captions:
@@ -217,11 +220,11 @@ class OpenaiTest(unittest.TestCase):
 
     def test_a_model_that_is_still_loading(self):
         """As llama.cpp answers until it has read the file: more often than the retries allow."""
-        def reply(_):
-            if captions.requests.count(captions.requests[0]) <= 3:  # attempts for the first cluster
+        def reply(number):
+            if captions.requests.count(captions.requests[0]) <= 3:  # attempts for the first sheet
                 return 503, {"error": {"code": 503, "message": "Loading model",
                                        "type": "unavailable_error"}}
-            return 200, completion("a caption")
+            return 200, captions.names(number, "caption {}".format)
         with stand_in(reply=reply) as captions:
             clusters, _ = self.clusters("--openai-url", captions.url, "--openai-retries", "1")
         self.assertEqual({c["description_note"] for c in clusters}, {None})
@@ -263,12 +266,11 @@ class OpenaiTest(unittest.TestCase):
         self.assertEqual(captions.problems, [])
 
     def test_budget(self):
-        with stand_in() as captions:
+        with stand_in(reply=lambda _: (503, b"busy")) as captions:
             clusters, _ = self.clusters("--openai-url", captions.url, "--openai-budget", "1")
         self.assertEqual(len(captions.requests), 1)
-        notes = [c["description_note"] for c in clusters]
-        self.assertEqual(notes.count(None), 1)
-        self.assertIn("The limit of 1 request to the captioning server was reached.", notes)
+        self.assertEqual({c["description_note"] for c in clusters},
+                         {"The limit of 1 request to the captioning server was reached."})
 
     def test_interrupt(self):
         """The program ends while its request is unanswered, and long before that would time out."""
@@ -339,10 +341,9 @@ class OpenaiTest(unittest.TestCase):
         self.assertEqual(info["describers"], ["concepts", "openai", "none"])
         self.assertEqual(answer.status, 200, answer.body)
         self.assertEqual(answer.json["describer"], "openai")
-        self.assertGreater(len(captions.requests), 0)
-        self.assertEqual(len(captions.requests), len(answer.json["clusters"]))
+        self.assertEqual(len(captions.requests), 1)
         for cluster in answer.json["clusters"]:
-            self.assertRegex(cluster["description"], r"^Caption \d$")
+            self.assertRegex(cluster["description"], r"^Caption 0\.\d$")
             self.assertIsNone(cluster["description_note"])
         self.assertEqual(captions.problems, [])
         self.assertNotIn(KEY, log + answer.body.decode())

@@ -65,15 +65,15 @@ class LlamaTest(unittest.TestCase):
         self.assertGreater(len(clusters), 4)
         return clusters
 
-    def test_each_group_has_a_text_of_its_own(self):
+    def test_a_model_that_talks_nonsense_does_no_harm(self):
+        """The server takes the picture and the schema, and the random weights do the rest."""
         with LlamaServer(self.folder.name) as server:
             clusters = self.clusters(server)
+        default = subprocess.check_output([support.PROGRAM, "cluster", support.SAMPLES, "-f", "json"], timeout=TIMEOUT_S)
+        self.assertEqual([(cluster["description"], cluster["image_ids"]) for cluster in clusters],
+                         [(cluster["description"], cluster["image_ids"]) for cluster in json.loads(default)["clusters"]])
         for cluster in clusters:
-            self.assertIsNone(cluster["description_note"])
-            self.assertLessEqual(set(cluster["description"].split()), set(caption_model.WORDS))
-        texts = [cluster["description"] for cluster in clusters]
-        self.assertEqual(len(set(texts)), len(texts))  # the pictures make the difference
-        print(f"\"{texts[0]}\"", end=" ... ")
+            self.assertRegex(cluster["description_note"], "control number|token limit")
 
     def test_wrong_key(self):
         with LlamaServer(self.folder.name) as server:

@@ -40,7 +40,7 @@ class Preview(unittest.TestCase):
 
     def test_the_groups_come_before_their_names(self) -> None:
         self.slow.answers.clear()
-        events = self.events(describer="openai", preview="true", thumbnails="all")
+        events = self.events(describer="openai", clusters="2", preview="true", thumbnails="all")
         name, preview = next(events)
         self.assertEqual((name, preview["describer"]), ("preview", "concepts"))
         self.slow.answers.set()
@@ -53,7 +53,8 @@ class Preview(unittest.TestCase):
 
     def test_there_is_no_preview_unasked_or_in_vain(self) -> None:
         self.slow.answers.set()
-        for fields in ({"describer": "openai"}, {"describer": "concepts", "preview": "true"}):
+        for fields in ({"describer": "openai", "clusters": "2"}, {"describer": "openai", "preview": "true"},
+                       {"describer": "concepts", "preview": "true"}):
             self.assertEqual([name for name, _ in self.events(**fields)], ["result"])
         self.assertEqual(json.load(self.post(PHOTOS, "*/*", describer="openai", preview="true"))["describer"], "openai")
 

@@ -36,6 +36,10 @@ static void test_answers(void **state)
         {"Red shoes:", "Red shoes"},
         {"<think>\nDogs? No.\n</think>\n\nred shoes", "red shoes"},
         {"<think>\nDogs? No, they", ""},
+        {"<|channel>thought\nCups.<channel|>mugs", "mugs"},
+        {"[THINK]Cups.[/THINK]mugs<|im_end|>", "mugs"},
+        {"<|begin_of_box|>mugs<|end_of_box|>", "mugs"},
+        {"<thought>Cups.</thought><answer>mugs</answer>", "mugs"},
         {"red\x01 sho\x7F"
          "es",
          "red shoes"},
@@ -110,12 +114,41 @@ static void test_any_bytes(void **state)
     }
 }
 
+static void test_what_is_a_name(void **state)
+{
+    (void)state;
+    static const char *const names[] = {
+        "mugs",    "Boeing 747",   "image editor screenshots", "\xE7\x8A\xAC",
+        "cannoli", "group photos", "nuts and bolts and screws"};
+    static const char *const others[] = {"",
+                                         "4729",
+                                         "Group 3",
+                                         "unknown",
+                                         "N/A",
+                                         "mugs, mugs, mugs",
+                                         "{\"1\": \"mugs\"}",
+                                         "<|chan",
+                                         "I'm sorry, but I can't help with identifying people",
+                                         "I don't see any pictures",
+                                         "The user wants a label. First I",
+                                         "N\xC3\xA3o posso ajudar"};
+    for (size_t i = 0; i < sizeof names / sizeof *names; i++) {
+        assert_true(ica_caption_is_name(names[i]));
+    }
+    for (size_t i = 0; i < sizeof others / sizeof *others; i++) {
+        if (ica_caption_is_name(others[i])) {
+            fail_msg("\"%s\" is taken for a name", others[i]);
+        }
+    }
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(test_answers),
         cmocka_unit_test(test_long_answers_are_cut_between_words),
         cmocka_unit_test(test_any_bytes),
+        cmocka_unit_test(test_what_is_a_name),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

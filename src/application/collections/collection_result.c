@@ -393,14 +393,18 @@ static enum ica_status finish_groups(struct ica_result *result, struct ica_colle
 {
     const struct ica_engine *engine = run->config->engine;
     struct ica_describer_choice describer = {0};
-    enum ica_status status = ica_engine_find_describer(engine, &engine->embedder->model,
-                                                       options.describer, &describer, err);
-    status = status ? status : ica_collection_run_use_stored(run, collections, &options, err);
+    /* The names are stored, so a process without the captioning server can show them. */
+    bool has_describer = !ica_engine_find_describer(engine, &engine->embedder->model,
+                                                    options.describer, &describer, NULL);
+    enum ica_status status = ica_collection_run_use_stored(run, collections, &options, err);
     if (!status) {
-        status = ica_run_finish_groups(run->run, shown->labels, n_groups, shown->sets, &options,
-                                       result, err);
+        status = ica_run_finish_groups(run->run,
+                                       (struct ica_known_groups){.of = shown->labels,
+                                                                 .n = n_groups,
+                                                                 .duplicate_sets = shown->sets},
+                                       &options, result, err);
     }
-    if (!status && ica_describer_needs_files(describer)) {
+    if (!status && has_describer && ica_describer_needs_files(describer)) {
         ica_text_store(result->describer, sizeof result->describer, describer.name);
     }
     return status;

@@ -69,28 +69,20 @@ static enum ica_status describe(struct ica_describer *self,
     struct ica_scratch scratch = {0};
     struct ica_description_key *members = ica_scratch_array(&scratch, n_most, sizeof *members);
     struct ica_description_key *keys = ica_scratch_array(&scratch, n, sizeof *keys);
-    /* The clusters that are not in the cache, as a clustering of their own, and which they are. */
-    struct ica_clustering missing = {.n = all->n, .near_duplicates = all->near_duplicates};
-    missing.clusters = ica_scratch_array(&scratch, n, sizeof *missing.clusters);
-    size_t *places = ica_scratch_array(&scratch, n, sizeof *places);
-    struct ica_group_caption *answers = ica_scratch_array(&scratch, n, sizeof *answers);
-    enum ica_status status = scratch.failed ? ica_error_nomem(err, "the descriptions") : ICA_OK;
+    bool *is_new = ica_scratch_array(&scratch, n, sizeof *is_new);
+    enum ica_status status = is_new ? ICA_OK : ica_error_nomem(err, "the descriptions");
+    size_t n_new = 0;
     for (size_t c = 0; c < n && !status; c++) {
         make_key(describer, request, &all->clusters[c], members, &keys[c]);
-        if (!ica_description_cache_find(cache, &keys[c], &out[c])) {
-            missing.clusters[missing.n_clusters] = all->clusters[c];
-            places[missing.n_clusters++] = c;
-        }
+        is_new[c] = !*out[c].text && !ica_description_cache_find(cache, &keys[c], &out[c]);
+        n_new += is_new[c];
     }
-    if (missing.n_clusters > 0) {
-        struct ica_describe_request of_missing = *request;
-        of_missing.clustering = &missing;
-        status = ica_describer_describe(describer, &of_missing, monitor, answers, err);
+    if (n_new > 0) {
+        status = ica_describer_describe(describer, request, monitor, out, err);
     }
-    for (size_t i = 0; i < missing.n_clusters && !status; i++) {
-        out[places[i]] = answers[i];
-        if (answers[i].text[0]) {
-            ica_description_cache_keep(cache, &keys[places[i]], &answers[i]);
+    for (size_t c = 0; c < n && !status; c++) {
+        if (is_new[c] && *out[c].text) {
+            ica_description_cache_keep(cache, &keys[c], &out[c]);
         }
     }
     ica_scratch_clear(&scratch);
@@ -112,7 +104,7 @@ enum ica_status ica_describer_add_cache(struct ica_describer **describer,
     }
     *cached = (struct cached_describer){
         .base.ops = &cached->ops,
-        .ops = {.name = (*describer)->ops->name, .describe = describe, .destroy = destroy},
+        .ops = {(*describer)->ops->name, (*describer)->ops->compares_groups, describe, destroy},
         .inner = *describer,
         .cache = cache,
     };

@@ -180,7 +180,7 @@ static enum ica_status describe(struct ica_describer *self,
     find_stand_ins(request->clustering, work.stand_ins);
     enum ica_status status = ICA_OK;
     for (; work.cluster < request->clustering->n_clusters && !status; work.cluster++) {
-        status = caption_cluster(&work, &out[work.cluster], err);
+        status = *out[work.cluster].text ? ICA_OK : caption_cluster(&work, &out[work.cluster], err);
     }
     free(work.stand_ins);
     return status ? status : check_cancellation(&work, err);

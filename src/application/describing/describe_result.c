@@ -15,7 +15,6 @@
 
 #include "base/memory.h"
 #include "base/scratch.h"
-#include "base/text.h"
 #include "domain/events/title.h"
 #include "domain/stages.h"
 
@@ -195,7 +194,8 @@ static enum ica_status describe_hierarchy(const struct ica_naming_input *input,
         .monitor = monitor,
         .out = result->node_descriptions,
     };
-    levels.input.scored.theme_labels = NULL; /* they are those of the chosen level */
+    levels.input.scored.theme_labels = NULL; /* these two are of the chosen level */
+    levels.input.captions = NULL;
     levels.input.scored.phrases = (struct ica_phrase_source){0}; /* it would take too long */
     struct ica_scratch scratch = {0};
     enum ica_status status = levels_init(&levels, &scratch, err);
@@ -206,57 +206,10 @@ static enum ica_status describe_hierarchy(const struct ica_naming_input *input,
     return status;
 }
 
-/* If the describer fails, each caption is empty and has the reason. */
-static enum ica_status ask_describer(const struct ica_describe_means *means,
-                                     const struct ica_monitor *monitor,
-                                     struct ica_group_caption *out, struct ica_error *err)
-{
-    const struct ica_describe_request request = {
-        .features = means->naming.features,
-        .clustering = means->naming.clustering,
-        .language = means->naming.language,
-        .pictures = means->pictures,
-    };
-    struct ica_error failure = {0};
-    enum ica_status status =
-        ica_describer_describe(means->describer, &request, monitor, out, &failure);
-    if (status == ICA_ECANCELLED || status == ICA_ENOMEM) {
-        return ica_error_set(err, status, "%s", failure.text);
-    }
-    for (size_t c = 0; c < request.clustering->n_clusters && status; c++) {
-        out[c] = (struct ica_group_caption){0};
-        memcpy(out[c].note, failure.text, ica_text_cut(failure.text, sizeof out[c].note - 1));
-    }
-    return ICA_OK;
-}
-
-static enum ica_status describe_with_captions(const struct ica_describe_means *means,
-                                              const struct ica_title_context *titles,
-                                              const struct ica_monitor *monitor,
-                                              const struct ica_monitor *afterwards,
-                                              struct ica_description *out, struct ica_error *err)
-{
-    struct ica_naming_input input = means->naming;
-    size_t n = input.clustering->n_clusters;
-    struct ica_group_caption *captions = ica_array_new(n, sizeof *captions);
-    if (!captions) {
-        return ica_error_nomem(err, "the captions");
-    }
-    input.captions = captions;
-    enum ica_status status = ask_describer(means, monitor, captions, err);
-    status = status ? status : describe(&input, titles, afterwards, out, err);
-    for (size_t c = 0; c < n && !status; c++) {
-        memcpy(out[c].note, captions[c].note, sizeof out[c].note);
-    }
-    free(captions);
-    return status;
-}
-
-enum ica_status ica_describe_result(const struct ica_describe_means *means,
+enum ica_status ica_describe_result(const struct ica_naming_input *input,
                                     const struct ica_monitor *monitor, struct ica_result *result,
                                     struct ica_error *err)
 {
-    const struct ica_naming_input *input = &means->naming;
     const struct ica_clustering *clustering = &result->clustering;
     result->descriptions = ica_array_new(clustering->n_clusters, sizeof *result->descriptions);
     result->node_descriptions =
@@ -264,24 +217,24 @@ enum ica_status ica_describe_result(const struct ica_describe_means *means,
     if (!result->descriptions || !result->node_descriptions) {
         return ica_error_nomem(err, "the descriptions");
     }
+    struct finished_progress progress = {monitor, clustering->n_clusters};
+    const struct ica_monitor afterwards = {.step = repeat_total, .context = &progress};
+    monitor = input->captions ? &afterwards : monitor;
     if (!ica_monitor_step(monitor, ICA_STAGE_DESCRIBING, 0, clustering->n_clusters)) {
         return ica_error_set(err, ICA_ECANCELLED, "Captioning was cancelled.");
     }
     if (!input->scored.tree) {
         return ICA_OK;
     }
-    struct finished_progress progress = {monitor, clustering->n_clusters};
-    const struct ica_monitor afterwards = {.step = repeat_total, .context = &progress};
     struct ica_title_context context = {0};
     const struct ica_capture *captures = input->features->captures;
     const struct ica_title_context *titles = captures ? &context : NULL;
     enum ica_status status =
         titles ? ica_title_context_init(&context, captures, result->n_images, input->language, err)
                : ICA_OK;
-    if (!status) {
-        status = means->describer ? describe_with_captions(means, titles, monitor, &afterwards,
-                                                           result->descriptions, err)
-                                  : describe(input, titles, monitor, result->descriptions, err);
+    status = status ? status : describe(input, titles, monitor, result->descriptions, err);
+    for (size_t c = 0; c < clustering->n_clusters && input->captions && !status; c++) {
+        memcpy(result->descriptions[c].note, input->captions[c].note, ICA_MAX_NOTE);
     }
     if (!status && clustering->hierarchy.n_levels > 0) {
         status = describe_hierarchy(input, titles, &afterwards, result, err);

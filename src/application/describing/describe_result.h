@@ -7,21 +7,12 @@
 #include "base/parallel.h"
 #include "domain/description/describe_groups.h"
 #include "domain/result.h"
-#include "ports/describer.h"
 
-/* How to describe; all borrowed. */
-struct ica_describe_means {
-    /* Of the result's clustering, without captions. Without a tree, all texts stay empty. */
-    struct ica_naming_input naming;
-    /* Is asked about the chosen level only; may be NULL. Where it fails, the notes say why. */
-    struct ica_describer *describer;
-    struct ica_pictures *pictures; /* may be NULL */
-};
-
-/* Fill the descriptions of a result that is clustered. No two clusters get the same text; where the
- * features have captures, the texts are titles of events. ICA_ECANCELLED, ICA_ENOMEM, ICA_EMODEL.
+/* Fill the descriptions of a result, whose clustering `input` has. Without a tree, they stay empty.
+ * No two clusters get the same text; where the features have captures, the texts are titles of
+ * events. ICA_ECANCELLED, ICA_ENOMEM, ICA_EMODEL.
  */
-enum ica_status ica_describe_result(const struct ica_describe_means *means,
+enum ica_status ica_describe_result(const struct ica_naming_input *input,
                                     const struct ica_monitor *monitor, struct ica_result *result,
                                     struct ica_error *err) ICA_MUST_CHECK;
 

@@ -18,6 +18,7 @@ struct ica_embedded_images {
     struct ica_run_pictures pictures;
     struct ica_phrases vocabulary; /* the user's preferred names */
     struct ica_own_concepts own_concepts;
+    struct ica_group_caption *captions; /* per cluster, once the describer was asked; else NULL */
 };
 
 /* Wait for all files. The readable ones become the rows of `*out` and the images of the all-zero

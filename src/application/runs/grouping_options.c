@@ -57,9 +57,9 @@ static const struct ica_option options[] = {
              "those names with SigLIP, as far as the effort allows; `zero-shot` uses the "
              "model's own text encoder; `auto` is `zero-shot` if the model has one, else `cascade` "
              "if SigLIP is installed, else `concepts`; `smolvlm`, if "
-             "installed, captions a few images per group in English; `openai` uses a captioning "
-             "server; `none` skips naming",
-     .details = "`smolvlm` and `openai` take a second or more for each group."},
+             "installed, captions a few images per group in English; `openai` lets a captioning "
+             "server name all groups together, and merges those with the same name; `none` skips naming",
+     .details = "`smolvlm` takes a second or more for each group."},
     {.name = "language", .type = ICA_OPTION_CHOICE, INTO(language),
      .group = "Model and descriptions", .argument = "CODE",
      .fallback = "en", .choices = ica_languages,

@@ -138,26 +138,23 @@ static enum ica_status write_texts(struct ica_embedded_images *images,
     struct ica_phrase_encoder encoder = {.text = find_text_encoder(images),
                                          .cache = scores->engine->name_cache,
                                          .work.parallel = scores->work.parallel};
-    struct ica_describe_means means = {
-        .naming = {.features = &images->features.view,
-                   .colours = images->features.colours,
-                   .clustering = &result->clustering,
-                   .own = &images->own_concepts,
-                   .language = images->options.language},
-        .describer = choice.describer,
-        .pictures = scores->pictures,
-    };
+    struct ica_naming_input input = {.features = &images->features.view,
+                                     .colours = images->features.colours,
+                                     .clustering = &result->clustering,
+                                     .own = &images->own_concepts,
+                                     .captions = images->captions,
+                                     .language = images->options.language};
     enum ica_status status = ICA_OK;
     if (choice.kind != ICA_DESCRIBER_NONE) {
         status = ica_run_scores_update(scores, err);
-        means.naming.scored = scores->rows;
-        means.naming.scored.phrases =
+        input.scored = scores->rows;
+        input.scored.phrases =
             (struct ica_phrase_source){encoder.text ? embed_phrases : NULL, &encoder};
-        status = status ? status : complete_scores(scores, choice.kind, &means.naming, err);
+        status = status ? status : complete_scores(scores, choice.kind, &input, err);
     }
     (void)snprintf(result->describer, sizeof result->describer, "%s", choice.name);
     result->language = images->options.language;
-    return status ? status : ica_describe_result(&means, scores->work.monitor, result, err);
+    return status ? status : ica_describe_result(&input, scores->work.monitor, result, err);
 }
 
 static enum ica_status describe(struct ica_embedded_images *images,
@@ -230,7 +227,7 @@ static enum ica_status preview(const struct ica_run *run, struct ica_embedded_im
     return status;
 }
 
-/* Name the settled groups. Once SigLIP has helped to find them, the cascade has nothing to add that
+/* Name the settled groups. Once SigLIP or a describer has helped to find them, nothing is left that
  * a preview would be worth. */
 static enum ica_status name_groups(const struct ica_run *run, struct ica_embedded_images *images,
                                    const struct ica_group_origin *origin, struct ica_result *result,
@@ -246,12 +243,15 @@ static enum ica_status name_groups(const struct ica_run *run, struct ica_embedde
         status = origin->subjects.n > 0 ? add_subjects(images, origin, result, err) : ICA_OK;
         return status ? status : add_notes_and_covers(&images->scores, result, err);
     }
-    if (run->preview.show &&
-        (kind == ICA_DESCRIBER_CAPTIONS || (is_cascade && !origin->is_default))) {
+    bool needs_captions = kind == ICA_DESCRIBER_CAPTIONS && !images->captions;
+    if (run->preview.show && (needs_captions || (is_cascade && !origin->is_default))) {
         status = preview(run, images, result, err);
     }
     if (!status && kind != ICA_DESCRIBER_NONE && !origin->is_default) {
         status = check_groups(images, &result->clustering, err);
+    }
+    if (!status && needs_captions) {
+        status = ica_run_caption(images, origin->known, false, result, err);
     }
     return status ? status : describe(images, images->describer, result, err);
 }
@@ -279,7 +279,7 @@ enum ica_status ica_run_describe(const struct ica_run *run, struct ica_embedded_
     status = status ? status : name_groups(run, images, origin, result, err);
     note_describing_time(run, &result->timings);
     result->siglip = ica_run_scores_coverage(&images->scores);
-    if (!origin->is_given) {
+    if (!origin->known.of) {
         result->siglip.n_skipped = count_skipped(*engine, *images->requested, result);
     }
     return status;

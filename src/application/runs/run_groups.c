@@ -32,14 +32,13 @@ static enum ica_status adopt_groups(struct ica_known_groups known,
 }
 
 static enum ica_status find_groups(const struct ica_run *run, struct ica_embedded_images *images,
-                                   struct ica_known_groups known, struct ica_group_origin *origin,
-                                   struct ica_result *result, struct ica_error *err)
+                                   struct ica_group_origin *origin, struct ica_result *result,
+                                   struct ica_error *err)
 {
     const struct ica_clustering_options *options = &images->options.clustering;
     const struct ica_run_scores *scores = &images->scores;
-    if (known.of) {
-        origin->is_given = true;
-        return adopt_groups(known, options, scores->work, &images->features, result, err);
+    if (origin->known.of) {
+        return adopt_groups(origin->known, options, scores->work, &images->features, result, err);
     }
     if (run->classes) {
         return ica_learnt_classes_sort(run->classes, images, result, err);
@@ -53,6 +52,19 @@ static enum ica_status find_groups(const struct ica_run *run, struct ica_embedde
         return ica_run_find_default_groups(images, options, &result->clustering, err);
     }
     return ica_clustering_run(scores->features, options, scores->work, &result->clustering, err);
+}
+
+/* Not if the user has fixed the number of groups, their members, or the categories, which have
+ * their descriptions by now. Events with the same subject are still different events. */
+static bool describer_may_merge(const struct ica_embedded_images *images,
+                                const struct ica_group_origin *origin,
+                                const struct ica_result *result)
+{
+    const struct ica_describer *describer = images->describer.describer;
+    const struct ica_clustering_options *options = &images->options.clustering;
+    return describer && describer->ops->compares_groups && !result->descriptions &&
+           origin->known.may_merge && options->n_clusters == 0 && options->granularity == 0 &&
+           options->strategy != ICA_STRATEGY_EVENTS;
 }
 
 /* Collections confirm their copies themselves, and remember the outcome. */
@@ -74,20 +86,23 @@ static enum ica_status compare_copies(const struct ica_run *run,
 }
 
 enum ica_status ica_run_group(const struct ica_run *run, struct ica_embedded_images *images,
-                              struct ica_known_groups known, struct ica_group_origin *origin,
-                              struct ica_result *result, struct ica_error *err)
+                              struct ica_group_origin *origin, struct ica_result *result,
+                              struct ica_error *err)
 {
     const struct ica_grouping_options *options = &images->options;
     if (!ica_monitor_step(run->monitor, ICA_STAGE_CLUSTERING, 0, result->n_images)) {
         return ica_error_set(err, ICA_ECANCELLED, "The operation was cancelled.");
     }
-    enum ica_status status = find_groups(run, images, known, origin, result, err);
+    enum ica_status status = find_groups(run, images, origin, result, err);
+    result->timings.cluster_s =
+        ica_clock_now_s(run->context.engine.clock) - run->started_s - result->timings.embed_s;
+    if (!status && describer_may_merge(images, origin, result)) {
+        status = ica_run_caption(images, origin->known, true, result, err);
+    }
     if (!status && (!run->has_known_images || run->context.options.rescores_foreign)) {
         status = ica_run_judge_quality(&images->features.view, images->scores.work, result, err);
     }
     status = status ? status : ica_run_apply_flags(result, err);
-    result->timings.cluster_s =
-        ica_clock_now_s(run->context.engine.clock) - run->started_s - result->timings.embed_s;
     result->n_unused = ica_unused_options(&options->clustering, options->given, result->unused);
     result->granularity = options->clustering.granularity;
     result->duplicate_threshold = options->clustering.duplicate_threshold;

@@ -3,20 +3,14 @@
 #ifndef ICA_APPLICATION_RUNS_RUN_STEPS_H
 #define ICA_APPLICATION_RUNS_RUN_STEPS_H
 
+#include "application/runs/cluster_images.h"
 #include "application/runs/embedded_images.h"
 
 /* ---- Step 2: group (run_groups.c) ---- */
 
-/* Groups that are known already. They are to be found if `of` is NULL. */
-struct ica_known_groups {
-    const int32_t *of; /* per file */
-    size_t n;
-    const int32_t *duplicate_sets;
-};
-
-/* How the groups of a result came about. Starts all zero; clear `subjects` afterwards. */
+/* How the groups of a result came about. Starts with only `known`; clear `subjects` afterwards. */
 struct ica_group_origin {
-    bool is_given;
+    struct ica_known_groups known;
     bool is_default; /* so SigLIP has seen all that the effort allows */
     /* If an aspect divides the default's groups, these groups; else empty. The result's
      * descriptions then hold only the aspect's value, or "" where it does not apply. */
@@ -26,11 +20,11 @@ struct ica_group_origin {
 };
 
 /* Fill the clustering of `result`, with what follows from it: flags, copies and the reason. Classes
- * and categories also bring their names. This may use the images' scores of names, but never a
- * describer. Fails like ica_clustering_run(). */
+ * and categories also bring their names. This may use the images' scores of names, and a
+ * describer only if it compares the groups. Fails like ica_clustering_run(). */
 enum ica_status ica_run_group(const struct ica_run *run, struct ica_embedded_images *images,
-                              struct ica_known_groups known, struct ica_group_origin *origin,
-                              struct ica_result *result, struct ica_error *err) ICA_MUST_CHECK;
+                              struct ica_group_origin *origin, struct ica_result *result,
+                              struct ica_error *err) ICA_MUST_CHECK;
 
 /* The default's groups (default_groups.c), in the all-zero `*out`. The run's model must be the
  * default one or SigLIP. Fails likewise. To be called once. */
@@ -44,6 +38,12 @@ enum ica_status ica_run_find_default_groups(struct ica_embedded_images *images,
 enum ica_status ica_run_classify(struct ica_embedded_images *images,
                                  struct ica_group_origin *origin, struct ica_result *result,
                                  struct ica_error *err) ICA_MUST_CHECK;
+
+/* Let the describer fill `images->captions` (run_captions.c). With `may_merge`, groups with the
+ * same caption become one, unless they are clearly different. ICA_ECANCELLED, ICA_ENOMEM. */
+enum ica_status ica_run_caption(struct ica_embedded_images *images, struct ica_known_groups known,
+                                bool may_merge, struct ica_result *result,
+                                struct ica_error *err) ICA_MUST_CHECK;
 
 /* ---- Step 3: describe (run_descriptions.c) ---- */
 

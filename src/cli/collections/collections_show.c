@@ -472,8 +472,8 @@ static enum ica_status write_result(const struct ica_collection_command *command
         struct ica_original_files originals;
         ica_original_files_open_indexed(&originals, command->tools.collections,
                                         &snapshot->collection, made.images);
-        status = ica_output_enlarge(&output, &made.result, originals.config->engine,
-                                    &originals.base, &progress, err);
+        status = ica_output_draw(&output, &made.result, originals.config->engine, &originals.base,
+                                 &progress, err);
         ica_original_files_close(&originals);
     }
     if (!status && ica_output_has_files(settings)) {

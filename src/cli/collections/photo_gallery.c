@@ -47,7 +47,8 @@ bool ica_photo_gallery_is_wanted(const struct ica_settings *settings,
                                  const struct ica_grouping *grouping)
 {
     return is_folder(settings->gallery) ||
-           (*settings->gallery && ica_grouping_is_by_event(grouping->settings));
+           (*settings->gallery && !ica_output_has_sheets(settings) &&
+            ica_grouping_is_by_event(grouping->settings));
 }
 
 /* `name` is a file of the gallery's folder, or "" for a gallery that is one file. */

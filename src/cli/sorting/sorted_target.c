@@ -368,8 +368,8 @@ enum ica_status ica_sorted_target_finish(struct ica_sorted_target *self, struct 
                                              .gathered = gathered,
                                              .next_number = next_number(files)};
     size_t n_groups = files->n_folders + self->joint.clustering.n_clusters;
-    enum ica_status status =
-        ica_run_finish_groups(run, groups, n_groups, NULL, options, result, err);
+    enum ica_status status = ica_run_finish_groups(
+        run, (struct ica_known_groups){.of = groups, .n = n_groups}, options, result, err);
     return status ? status : name_groups(self, groups, result, err);
 }
 

@@ -8,12 +8,25 @@
 
 #include "base/memory.h"
 #include "base/text.h"
+#include "domain/search/folded_text.h"
 
 /* What is looked at of one line; the rest of a longer one could not be shown anyway. */
 #define MAX_LINE 1024
 
-#define THOUGHT_BEGIN "<think>"
-#define THOUGHT_END   "</think>"
+#define MAX_TOKEN        32 /* bytes of a special token */
+#define MAX_REPEATS      2  /* of one word in a name of up to WORDS_PER_REPEAT words */
+#define WORDS_PER_REPEAT 8
+
+/* Qwen and DeepSeek, Gemini, Mistral, Gemma. */
+static const struct {
+    const char *begin;
+    const char *end;
+} thought_marks[] = {
+    {"<think>", "</think>"},
+    {"<thought>", "</thought>"},
+    {"[THINK]", "[/THINK]"},
+    {"<|channel>", "<channel|>"},
+};
 
 struct line {
     char text[MAX_LINE];
@@ -41,11 +54,30 @@ static const char *after_last(struct part part, const char *mark)
 /* A thought without an end is an answer that was cut off before it began. */
 static struct part without_thoughts(struct part part)
 {
-    const char *rest = after_last(part, THOUGHT_END);
-    if (rest) {
-        return (struct part){rest, part.size - (size_t)(rest - part.bytes)};
+    for (size_t i = 0; i < ICA_ARRAY_LEN(thought_marks); i++) {
+        const char *rest = after_last(part, thought_marks[i].end);
+        if (rest) {
+            part = (struct part){rest, part.size - (size_t)(rest - part.bytes)};
+        }
+        part.size = after_last(part, thought_marks[i].begin) ? 0 : part.size;
     }
-    return after_last(part, THOUGHT_BEGIN) ? (struct part){part.bytes, 0} : part;
+    return part;
+}
+
+/* The size of the special token that the part begins with, such as <|im_end|> or </answer>; or 0.
+ */
+static size_t token_size(struct part part)
+{
+    static const char inner[] = "abcdefghijklmnopqrstuvwxyz_/|";
+    size_t size = 1;
+    if (*part.bytes != '<') {
+        return 0;
+    }
+    while (size < part.size && size < MAX_TOKEN &&
+           memchr(inner, part.bytes[size], sizeof inner - 1)) {
+        size++;
+    }
+    return size > 1 && size < part.size && part.bytes[size] == '>' ? size + 1 : 0;
 }
 
 static bool is_blank(uint32_t code)
@@ -83,6 +115,12 @@ static struct line cut_line(struct part *rest)
     struct line line = {.size = 0};
     bool blank = false;
     while (rest->size > 0) {
+        size_t token = token_size(*rest);
+        if (token > 0) {
+            rest->bytes += token;
+            rest->size -= token;
+            continue;
+        }
         const char *bytes = rest->bytes;
         int32_t found;
         ptrdiff_t length = utf8proc_iterate((const uint8_t *)bytes, (ptrdiff_t)rest->size, &found);
@@ -252,4 +290,66 @@ void ica_caption_text_clean(const char *said, size_t size, char out[ICA_MAX_DESC
             }
         }
     }
+}
+
+/* ---- Names ---- */
+
+/* Folded. A text that begins with one of these speaks to the user, or only stands in for a name. */
+static const char *const excuses[] = {
+    "i m",      "i am",      "i can",       "i cannot",  "i don t",  "i do not",  "i apologize",
+    "sorry",    "sure",      "here is",     "as an ai",  "the user", "unable to", "cannot",
+    "desculpe", "nao posso", "nao consigo", "lo siento", "no puedo",
+};
+static const char *const placeholders[] = {
+    "unknown", "none",  "null",  "n a",    "name", "text",  "label",        "string",
+    "group",   "strip", "image", "images", "row",  "grupo", "desconhecido", "desconocido",
+};
+
+static bool begins_with_words(const char *text, const char *words)
+{
+    return ica_text_starts_with(text, words) && strchr(" ", text[strlen(words)]);
+}
+
+/* "mugs, mugs, mugs" */
+static bool repeats_itself(const char *folded)
+{
+    size_t n_words = 0;
+    size_t most = 0;
+    for (const char *word = folded; *word; n_words++) {
+        size_t length = strcspn(word, " ");
+        size_t count = 0;
+        for (const char *other = word; *other; other += strspn(other, " ")) {
+            size_t other_length = strcspn(other, " ");
+            count += other_length == length && memcmp(other, word, length) == 0;
+            other += other_length;
+        }
+        most = ica_size_max(most, count);
+        word += length + strspn(word + length, " ");
+    }
+    return most > MAX_REPEATS + n_words / WORDS_PER_REPEAT;
+}
+
+bool ica_caption_is_name(const char *text)
+{
+    char folded[2 * ICA_MAX_DESCRIPTION];
+    size_t length = ica_text_fold(text, folded, sizeof folded);
+    while (length > 0 && strchr("0123456789 ", folded[length - 1])) { /* "group 3" */
+        folded[--length] = 0;
+    }
+    bool is_name = length > 0 && !strpbrk(text, "<>{}[]|\\") && !repeats_itself(folded);
+    for (size_t i = 0; i < ICA_ARRAY_LEN(excuses); i++) {
+        is_name &= !begins_with_words(folded, excuses[i]);
+    }
+    for (size_t i = 0; i < ICA_ARRAY_LEN(placeholders); i++) {
+        is_name &= strcmp(folded, placeholders[i]) != 0;
+    }
+    return is_name;
+}
+
+bool ica_captions_are_same(const char *one, const char *other)
+{
+    char folded[2][2 * ICA_MAX_DESCRIPTION];
+    ica_text_fold_case(one, folded[0], sizeof folded[0]);
+    ica_text_fold_case(other, folded[1], sizeof folded[1]);
+    return strcmp(folded[0], folded[1]) == 0;
 }

@@ -10,11 +10,18 @@
 /* ---- Cleaning model output (caption_text.c) ---- */
 
 /* Write the first meaningful line of the `size` bytes at `said` to `out`. Strips reasoning
- * (<think>...</think>), fences, headings, bullets, quotation marks, emphasis, the full stop,
- * control and invisible characters and invalid UTF-8, and collapses spaces. A line that ends in a
- * colon only introduces the next. Long lines are cut between words. `out` is "" if nothing is
- * left. */
+ * (<think>...</think> and the like), a model's special tokens, fences, headings, bullets, quotation
+ * marks, emphasis, the full stop, control and invisible characters and invalid UTF-8, and collapses
+ * spaces. A line that ends in a colon only introduces the next. Long lines are cut between words.
+ * `out` is "" if nothing is left. */
 void ica_caption_text_clean(const char *said, size_t size, char out[ICA_MAX_DESCRIPTION]);
+
+/* Whether a cleaned line can be a group's name. A refusal, a placeholder, a number, a model's
+ * markup and a phrase that repeats itself cannot. */
+bool ica_caption_is_name(const char *text);
+
+/* Whether two names differ at most in case and accents. */
+bool ica_captions_are_same(const char *one, const char *other);
 
 /* ---- Shared phrase (shared_phrase.c) ----
  * A short noun phrase for what the English captions of a group's pictures have in common. */

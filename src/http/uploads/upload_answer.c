@@ -222,9 +222,11 @@ static enum ica_status describe_given_groups(struct ica_http_upload *upload,
             of_files[file++] = (int32_t)g;
         }
     }
-    enum ica_status status = of_files ? ica_run_finish_groups(upload->run, of_files, groups->n,
-                                                              NULL, grouping, result, err)
-                                      : ica_error_nomem(err, "the groups");
+    enum ica_status status =
+        of_files ? ica_run_finish_groups(upload->run,
+                                         (struct ica_known_groups){.of = of_files, .n = groups->n},
+                                         grouping, result, err)
+                 : ica_error_nomem(err, "the groups");
     free(of_files);
     return status;
 }

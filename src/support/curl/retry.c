@@ -13,6 +13,7 @@ bool ica_retry_status(long http_status)
     case 502:
     case 503:
     case 504:
+    case 529: /* overloaded, in Anthropic's API */
         return true;
     default:
         return false;

@@ -7,8 +7,7 @@
 
 #include "base/buffer.h"
 #include "base/error.h"
-#include "domain/description/description.h"
-#include "domain/description/words/language.h"
+#include "ports/vision_model.h"
 
 #define ICA_CHAT_MAX_TOLD 120
 
@@ -23,31 +22,27 @@ enum ica_chat_dialect {
 };
 
 struct ica_chat_request {
-    const char *model;  /* "": leave it to the server */
-    const char *prompt; /* from ica_chat_prompt() */
+    const char *model; /* "": leave it to the server */
+    const char *prompt;
+    const struct ica_buffer *jpeg;
+    size_t n_names; /* that the prompt asks for */
     enum ica_chat_dialect dialect;
-    const struct ica_buffer *pictures; /* JPEG files */
-    size_t n_pictures;
+    bool has_schema; /* the server is to enforce the form of the answer */
 };
 
 /* A parsed response. */
 struct ica_chat_answer {
     bool is_json;
-    bool is_refusal;                /* the model declined to answer */
-    bool is_thought;                /* the model ran out of tokens, or returned only reasoning */
-    bool is_error;                  /* the body is an error, even if the status was 200 */
-    bool is_unpaid;                 /* a billing error, which retries cannot fix */
-    long error_status;              /* HTTP status that the error names; 0 if it names none */
-    char text[ICA_MAX_DESCRIPTION]; /* cleaned; "" if there is none */
-    char told[ICA_CHAT_MAX_TOLD];   /* an error's message, as one clean line; "" if there is none */
+    bool is_refusal;      /* the model declined to answer */
+    bool is_cut_off;      /* the model ran out of tokens, mostly for its reasoning */
+    bool is_error;        /* the body is an error, even if the status was 200 */
+    bool is_unpaid;       /* a billing error, which retries cannot fix */
+    long error_status;    /* HTTP status that the error names; 0 if it names none */
+    double retry_after_s; /* the wait that the error asks for, or 0 */
+    bool has_names;       /* the model wrote a whole JSON object with numbered keys */
+    char names[ICA_MAX_VISION_NAMES][ICA_MAX_DESCRIPTION]; /* its texts, cleaned, or "" */
+    char told[ICA_CHAT_MAX_TOLD]; /* an error's message, as one clean line; "" if there is none */
 };
-
-/* The default prompt template. */
-extern const char ica_chat_default_prompt[];
-
-/* Append the template with {language} and {images} replaced. ICA_ETOOLARGE, ICA_ENOMEM. */
-enum ica_status ica_chat_prompt(const char *template, enum ica_language language, size_t n_images,
-                                struct ica_buffer *out, struct ica_error *err) ICA_MUST_CHECK;
 
 /* Append the body of the request to `out`. ICA_ETOOLARGE, ICA_ENOMEM. */
 enum ica_status ica_chat_request_write(const struct ica_chat_request *request,
@@ -61,5 +56,8 @@ void ica_chat_answer_read(const struct ica_buffer *body, struct ica_chat_answer 
  * `dialect` if no other would help. */
 enum ica_chat_dialect ica_chat_next_dialect(enum ica_chat_dialect dialect, long status,
                                             const struct ica_chat_answer *answer);
+
+/* Whether the server refused a request because of its JSON schema. */
+bool ica_chat_refuses_schema(long status, const struct ica_chat_answer *answer);
 
 #endif

@@ -56,12 +56,12 @@ static enum ica_caption_trouble trouble_of(const struct ica_call *call,
                : is_loading(status, answer)                         ? ICA_CAPTION_LOADING
                                                                     : ICA_CAPTION_STATUS;
     }
-    if (answer->text[0] && !answer->is_refusal && !answer->is_error) {
+    if (answer->has_names && !answer->is_refusal && !answer->is_error) {
         return ICA_CAPTION_FINE;
     }
     return !answer->is_json     ? ICA_CAPTION_NOT_JSON
            : answer->is_refusal ? ICA_CAPTION_DECLINED
-           : answer->is_thought ? ICA_CAPTION_THOUGHT
+           : answer->is_cut_off ? ICA_CAPTION_THOUGHT
                                 : ICA_CAPTION_NO_TEXT;
 }
 
@@ -97,6 +97,14 @@ bool ica_caption_failure_is_general(const struct ica_caption_failure *failure)
     return failure->trouble >= ICA_CAPTION_STATUS && failure->trouble <= ICA_CAPTION_WAIT;
 }
 
+/* Servers answer a full context with 400, 413, 422 or 500. */
+bool ica_caption_failure_may_be_size(const struct ica_caption_failure *failure)
+{
+    long status = failure->trouble == ICA_CAPTION_STATUS ? failure->status : 0;
+    return !ica_caption_failure_is_general(failure) || failure->trouble == ICA_CAPTION_TIMED_OUT ||
+           status == 400 || status == 413 || status == 422 || status == 500;
+}
+
 /* " three times"; "" for once. */
 static void say_times(size_t n, char out[MAX_TIMES])
 {
@@ -124,7 +132,7 @@ static const char *name_of(long status)
         {408, "request time-out"},    {413, "too large"},         {415, "unsupported media type"},
         {422, "cannot be processed"}, {429, "too many requests"}, {500, "internal error"},
         {501, "not implemented"},     {502, "bad gateway"},       {503, "unavailable"},
-        {504, "gateway time-out"},
+        {504, "gateway time-out"},    {529, "overloaded"},
     };
     for (size_t i = 0; i < sizeof names / sizeof *names; i++) {
         if (names[i].status == status) {
@@ -226,10 +234,10 @@ void ica_caption_failure_say(const struct ica_caption_failure *failure,
         SAY("returned %s that is not valid JSON.", host, typed ? type : "text");
         break;
     case ICA_CAPTION_NO_TEXT:
-        SAY("returned no description%s%s.", host, *told ? ": " : "", told);
+        SAY("did not return the names as JSON%s%s.", host, *told ? ": " : "", told);
         break;
     case ICA_CAPTION_THOUGHT:
-        SAY("reached the token limit before producing a description: try a model with less "
+        SAY("reached the token limit before it had named the groups: try a model with less "
             "reasoning.",
             host);
         break;

@@ -41,6 +41,9 @@ struct ica_caption_failure ica_caption_failure_of(const struct ica_call *call,
 /* Whether the failure concerns the server rather than a single response. */
 bool ica_caption_failure_is_general(const struct ica_caption_failure *failure);
 
+/* Whether a smaller question may get an answer. */
+bool ica_caption_failure_may_be_size(const struct ica_caption_failure *failure);
+
 struct ica_caption_circumstances {
     const char *host;
     const char *key; /* API key, which must never appear in a message; "" for none */

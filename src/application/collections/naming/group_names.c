@@ -12,13 +12,16 @@
 #include "application/collections/lookups.h"
 #include "application/collections/naming/brand_names.h"
 #include "application/collections/naming/event_titles.h"
+#include "application/collections/naming/group_merge.h"
+#include "application/describing/group_sheets.h"
 #include "base/memory.h"
 #include "base/text.h"
 #include "domain/description/distinct_texts.h"
 #include "domain/stages.h"
 
-#define FIRST_BATCH 12 /* groups: about a screenful */
-#define MAX_BATCH   48
+/* In groups. The first is about a screenful, and each fills whole contact sheets. */
+#define FIRST_BATCH (ICA_SHEET_ROWS - 1)
+#define MAX_BATCH   (3 * FIRST_BATCH)
 
 /* How to describe groups of a collection together, by a run over samples of their members. */
 struct sample_run {
@@ -27,6 +30,9 @@ struct sample_run {
     struct ica_grouping_options options;
     const struct ica_monitor *monitor; /* may be NULL */
     bool reads_no_images;
+    bool has_captioner;          /* its describer is shown images, so it must not get hidden ones */
+    const char *const *captions; /* these two as in struct ica_known_groups, per sample */
+    bool may_merge;
 };
 
 /* One grouping while its groups are named. */
@@ -91,19 +97,43 @@ static enum ica_status describe_run(const struct sample_run *self,
         labels[row] = are_ungrouped ? ICA_NOISE : sample_of(images, run->images[row]);
     }
     options.clustering.duplicate_threshold = 0;
-    enum ica_status status = ica_run_finish_groups(run->run, labels, are_ungrouped ? 0 : n_samples,
-                                                   NULL, &options, &result, err);
-    for (size_t c = 0; c < result.clustering.n_clusters; c++) {
-        size_t row = result.clustering.clusters[c].members[0];
-        out[sample_of(images, run->images[row])] = result.descriptions[c];
+    const struct ica_known_groups known = {.of = labels,
+                                           .n = are_ungrouped ? 0 : n_samples,
+                                           .captions = self->captions,
+                                           .may_merge = self->may_merge};
+    enum ica_status status = ica_run_finish_groups(run->run, known, &options, &result, err);
+    for (size_t row = 0; row < result.clustering.n; row++) {
+        out[sample_of(images, run->images[row])] =
+            result.descriptions[result.clustering.memberships[row].cluster];
     }
     ica_result_clear(&result);
     free(labels);
     return status;
 }
 
+static enum ica_status drop_hidden(struct images *images, struct ica_collection_queries *queries,
+                                   struct ica_error *err)
+{
+    const struct ica_image_query query = {
+        .filter = {.numbers = images->numbers, .n_numbers = images->n, .is_visible = true},
+        .limit = SIZE_MAX};
+    struct ica_number_list visible = {0};
+    enum ica_status status = ica_lookup_images(queries, &query, &visible, err);
+    size_t n = 0;
+    for (size_t i = 0; i < images->n; i++) {
+        if (ica_number_find(visible.items, visible.n, images->numbers[i]) != SIZE_MAX) {
+            images->numbers[n] = images->numbers[i];
+            images->samples[n++] = images->samples[i];
+        }
+    }
+    images->n = n;
+    free(visible.items);
+    return status;
+}
+
 /* Fill the all-zero `out` with one description for each of the `n` samples. It stays empty where
- * the engine's model has embedded none of the images. Fails like a run and the store. */
+ * the engine's model has embedded none of the images. Merged samples get the same one. Fails like a
+ * run and the store. */
 static enum ica_status describe_by_samples(struct sample_run *self,
                                            const struct ica_member_sample samples[], size_t n,
                                            struct ica_description out[], struct ica_error *err)
@@ -114,6 +144,9 @@ static enum ica_status describe_by_samples(struct sample_run *self,
     struct ica_collection_run run = {0};
     enum ica_status status = list_images(&images, samples, n, err);
     status = status ? status : ica_collections_query(self->collections, self->id, &queries, err);
+    if (!status && self->has_captioner) {
+        status = drop_hidden(&images, queries, err);
+    }
     status = status ? status
                     : ica_snapshot_load_images(&snapshot, queries, images.numbers, images.n, err);
     ica_collection_queries_close(queries);
@@ -190,18 +223,21 @@ void ica_description_rename(struct ica_description *description, const char *nam
 
 /* ---- Naming a batch of groups, distinctly from all others ---- */
 
-#define BATCH_CAPACITY (2 * MAX_BATCH)
+#define BATCH_CAPACITY 256
 
-/* The groups that need a new text, then the conflicting ones, which already have one of the new
- * texts. */
+/* The groups that need a new text, then those that a captioning server has named before, then the
+ * conflicting ones, which already have one of the new texts. */
 struct batch {
     struct naming *naming;
     size_t n_due;
+    size_t n_settled; /* the end of the second part */
     size_t n;
     size_t groups[BATCH_CAPACITY]; /* indices into the states */
     struct ica_member_sample samples[BATCH_CAPACITY];
     struct ica_description descriptions[BATCH_CAPACITY]; /* an empty one changes nothing */
     struct ica_group_text texts[BATCH_CAPACITY];
+    const char *captions[BATCH_CAPACITY]; /* what need not be asked again, or NULL */
+    char caption_texts[BATCH_CAPACITY][ICA_MAX_DESCRIPTION];
 };
 
 /* Whether the group is to get a text of this origin. */
@@ -222,8 +258,38 @@ static void add_to_batch(struct batch *batch, size_t group)
     batch->n++;
 }
 
+/* Whether a server wrote the text, so that it may be sent to one. Other texts have a score, and
+ * what tells namesakes apart may be a folder's name, as may an event's title. */
+static bool is_caption(const struct naming *naming, const struct ica_description *description)
+{
+    return naming->run.has_captioner && !naming->titles && *description->text &&
+           description->score == 0 && !*description->note && !strpbrk(description->text, ",(");
+}
+
+/* The server is told their names, and a new group may join one of them. */
+static void add_settled_groups(struct batch *batch)
+{
+    const struct naming *naming = batch->naming;
+    for (size_t g = 0; g < naming->states.n && batch->n < BATCH_CAPACITY - MAX_BATCH; g++) {
+        const struct ica_group_state *group = &naming->states.groups[g];
+        if (group->origin == ICA_TEXT_FINAL && !group->is_outdated &&
+            is_caption(naming, &group->description)) {
+            add_to_batch(batch, g);
+        }
+    }
+    batch->n_settled = batch->n;
+}
+
 static enum ica_status describe_batch(struct batch *batch, struct ica_error *err)
 {
+    for (size_t i = 0; i < batch->n; i++) {
+        const struct ica_description *known =
+            i < batch->n_due ? &batch->descriptions[i] : &group_at(batch, i)->description;
+        if (is_caption(batch->naming, known)) {
+            batch->captions[i] = memcpy(batch->caption_texts[i], known->text, sizeof known->text);
+        }
+    }
+    batch->naming->run.captions = batch->captions;
     memset(batch->descriptions, 0, sizeof batch->descriptions);
     enum ica_status status = describe_by_samples(&batch->naming->run, batch->samples, batch->n,
                                                  batch->descriptions, err);
@@ -246,13 +312,22 @@ static bool clashes_with_new_text(const struct batch *batch, const char *text)
     return is_wanted;
 }
 
+static bool is_in_batch(const struct batch *batch, size_t group)
+{
+    size_t i = 0;
+    while (i < batch->n && batch->groups[i] != group) {
+        i++;
+    }
+    return i < batch->n;
+}
+
 static enum ica_status add_conflicting_groups(struct batch *batch, struct ica_error *err)
 {
     const struct naming *naming = batch->naming;
     enum ica_status status = ICA_OK;
     for (size_t g = 0; g < naming->states.n && batch->n < BATCH_CAPACITY && !status; g++) {
         struct ica_group_state *group = &naming->states.groups[g];
-        if (!is_due(group, naming->origin) &&
+        if (!is_due(group, naming->origin) && !is_in_batch(batch, g) &&
             clashes_with_new_text(batch, group->description.text)) {
             status = ica_group_state_sample(group, naming->run.collections, naming->run.id,
                                             naming->grouping, err);
@@ -276,13 +351,46 @@ static void keep_conflicting_texts(struct batch *batch)
     int64_t last_membership_edit = batch->naming->states.last_membership_edit;
     for (size_t i = batch->n_due; i < batch->n; i++) {
         struct ica_group_state *other = group_at(batch, i);
-        if (has_permanent_text(other) || !clashes_with_new_text(batch, other->description.text)) {
+        if (i < batch->n_settled || has_permanent_text(other) ||
+            !clashes_with_new_text(batch, other->description.text)) {
             batch->descriptions[i].text[0] = 0;
         } else if (last_membership_edit > 0) {
             other->decision = last_membership_edit;
             other->is_unedited = false;
         }
     }
+}
+
+/* A run gives groups the same text only if it has merged them. Here a due group joins one that was
+ * named before, or else the first of them. Afterwards it has no text. */
+static enum ica_status merge_namesakes(struct batch *batch, struct ica_error *err)
+{
+    const struct naming *naming = batch->naming;
+    struct ica_group_merge merges[MAX_BATCH];
+    size_t places[MAX_BATCH];
+    size_t n = 0;
+    for (size_t i = 0; i < batch->n_due; i++) {
+        const char *text = batch->descriptions[i].text;
+        for (size_t k = 0; k < batch->n - batch->n_due + i && *text; k++) {
+            size_t other = (batch->n_due + k) % batch->n;
+            if (strcmp(batch->descriptions[other].text, text) == 0) {
+                merges[n] = (struct ica_group_merge){.from = group_at(batch, i)->id,
+                                                     .into = group_at(batch, other)->id};
+                places[n++] = i;
+                break;
+            }
+        }
+    }
+    enum ica_status status = n > 0 ? ica_groups_merge(naming->run.collections, naming->run.id,
+                                                      naming->grouping, merges, n, err)
+                                   : ICA_OK;
+    for (size_t i = 0; i < n; i++) {
+        if (merges[i].is_done) {
+            batch->descriptions[places[i]].text[0] = 0;
+            group_at(batch, places[i])->description.text[0] = 0;
+        }
+    }
+    return status;
 }
 
 /* As a last resort, append a number to new texts that repeat an existing one. */
@@ -355,12 +463,16 @@ static enum ica_status name_batch(struct naming *naming, const size_t which[], s
     for (size_t i = 0; i < n; i++) {
         add_to_batch(batch, which[i]);
     }
+    add_settled_groups(batch);
     enum ica_status status = describe_batch(batch, err);
     status = status ? status : add_conflicting_groups(batch, err);
-    if (!status && batch->n > batch->n_due) {
+    if (!status && batch->n > batch->n_settled) {
         status = describe_batch(batch, err);
-        keep_conflicting_texts(batch);
     }
+    if (!status && naming->run.may_merge && !naming->titles) {
+        status = merge_namesakes(batch, err);
+    }
+    keep_conflicting_texts(batch);
     status = status ? status : number_repeats(batch, err);
     status = status ? status : store_texts(batch, err);
     free(batch);
@@ -449,6 +561,7 @@ static enum ica_status name_groups_of(struct pass *pass, struct naming *naming,
     struct ica_describer_choice describer = {0};
     enum ica_status status = ica_grouping_settings_read(ica_buffer_text(&naming->states.settings),
                                                         &config->grouping, options, err);
+    bool has_categories = ica_grouping_is_by_category(ica_buffer_text(&naming->states.settings));
     /* Categories have fixed texts. A group that a user adds to them is named by its subject. */
     options->by[0] = options->into[0] = 0;
     if (status || strcmp(options->describer, ICA_NO_DESCRIBER) == 0) {
@@ -459,6 +572,8 @@ static enum ica_status name_groups_of(struct pass *pass, struct naming *naming,
                                                 options->describer, &describer, NULL) != ICA_OK;
     bool is_slow = ica_describer_needs_files(describer);
     if (pass->origin == ICA_TEXT_FINAL) {
+        naming->run.has_captioner = describer.kind == ICA_DESCRIBER_CAPTIONS;
+        naming->run.may_merge = naming->run.has_captioner && !has_categories;
         return is_slow ? name_due_groups(pass, naming, err) : ICA_OK;
     }
     if (is_missing || is_slow) {
