@@ -1313,7 +1313,7 @@ export interface components {
              */
             duplicate_threshold?: number;
             /**
-             * @description How to name groups: `concepts` is fast and uses a few words; `cascade` improves those names with SigLIP, as far as the effort allows; `zero-shot` uses the model's own text encoder; `auto` is `zero-shot` if the model has one, else `cascade` if SigLIP is installed, else `concepts`; `smolvlm`, if installed, captions a few images per group in English; `openai` uses a captioning server; `none` skips naming. `smolvlm` and `openai` take a second or more for each group.
+             * @description How to name groups: `concepts` is fast and uses a few words; `cascade` improves those names with SigLIP, as far as the effort allows; `zero-shot` uses the model's own text encoder; `auto` is `zero-shot` if the model has one, else `cascade` if SigLIP is installed, else `concepts`; `smolvlm`, if installed, captions a few images per group in English; `openai` lets a captioning server name all groups together, and merges those with the same name; `none` skips naming. `smolvlm` takes a second or more for each group.
              * @default auto
              * @enum {string}
              */
