@@ -254,6 +254,8 @@ class Walk:
         if len(self.history) > 1:
             self.post("/undo")
             self.history.pop()
+            if self.listed().keys() != self.images.keys():  # it has moved files back, and read the folder again
+                self.update()
 
     def clean_up(self):
         """The collection may be out of date, so the program may refuse some files."""
