@@ -9,6 +9,7 @@
 #include <string.h>
 #include <time.h>
 
+#undef sprintf /* for clang, _FORTIFY_SOURCE makes it a macro */
 #pragma GCC poison strcpy strcat sprintf vsprintf strtok atoi atol atof localtime gmtime rand gets
 
 #endif
