@@ -278,7 +278,6 @@ class Walk {
   async groupAgain() {
     this.#note("groups again");
     await this.window.groupAgain();
-    this.model.forgetAutomaticNames();
     await (this.window.shown.aspect === SUBJECT ? this.#checkSame() : this.#check({ aspect: SUBJECT })); // The options in Settings name no aspect.
   }
 
@@ -353,10 +352,8 @@ class Walk {
   /** An export has the groups that are shown, which `#check` has found to be without hidden photos. */
   async #checkExport(parts, looseTitle) {
     const { groups, loose } = this.window.shown;
-    // Folders cannot share a name, so they get numbers of their own.
-    const unnumbered = ({ title, photos }) => ({ photos, title: title?.replace(/( \(\d+\))+$/, "") ?? wanted.groups[0].title });
-    const wanted = inOrder({ groups: [...groups, { title: looseTitle, photos: loose }].map(unnumbered), loose: [] });
-    const named = parts.map(unnumbered);
+    const wanted = inOrder({ groups: [...groups, { title: looseTitle, photos: loose }], loose: [] });
+    const named = parts.map(({ title, photos }) => ({ photos, title: title?.replace(/ \(\d+\)$/, "") ?? wanted.groups[0].title })); // Folders cannot share a name.
     assert.deepEqual(linesOf(inOrder({ groups: named, loose: [] })), linesOf(wanted));
     await this.#checkSame();
   }

@@ -173,17 +173,6 @@ export class Model {
     }
   }
 
-  /** A new run asks again for the names of edited groups, whose wording depends on which are asked about together. */
-  forgetAutomaticNames() {
-    for (const expected of this.#expected.values()) {
-      const { groups, aspect } = expected.sorting;
-      if (this.#aspectsWithMoves.has(aspect)) {
-        expected.sorting = { ...expected.sorting,
-          groups: groups.map(({ title, photos }) => ({ photos, title: [title].flat().some(isTyped) ? title : null })) };
-      }
-    }
-  }
-
   /** A group that a new photo has left as it was, or has joined, keeps its typed name. @param {View} before @param {View} view */
   checkNamesAfterAdding(before, view) {
     for (const { title, photos } of before.groups.filter((group) => isTyped(group.title))) {
