@@ -161,7 +161,7 @@ enum ica_status ica_result_draw_sheets(const struct ica_result *result,
     size_t groups[MAX_SHEETS * ICA_SHEET_ROWS];
     size_t n = 0;
     if (result->clustering.n_clusters == 0) {
-        return ica_error_set(err, ICA_EINVALID, "There are no images to show.");
+        return ica_error_set(err, ICA_EINVALID, "The result has no images.");
     }
     for (size_t c = 0; c < result->clustering.n_clusters; c++) {
         if (result->clustering.clusters[c].unclustered) {

@@ -6,8 +6,8 @@
  * A server that fails several questions in a row for the same reason will fail the others too: then
  * they all get that reason at once, instead of waiting for each.
  *
- * Many servers load their model when they are first asked, and some begin anew if the first to ask
- * has gone. Until there is an answer, a request may take as long as all attempts together. */
+ * Many servers load their model when they are first asked, and some restart that if the client
+ * disconnects. Until there is an answer, a request may take as long as all attempts together. */
 #include "adapters/describers/openai/chat.h"
 
 #include <stdio.h>
@@ -30,14 +30,14 @@
 #define CONNECT_TIMEOUT_S 10
 #define WORK_MS           40 /* a cancellation is noticed within this */
 #define MAX_SAME_FAILURES 3
-#define MAX_LOADING_STEPS 3 /* of the waits that grow: a server that loads is asked often */
+#define MAX_LOADING_STEPS 3 /* caps the backoff, so that a loading server is polled often */
 
 struct slot {
     bool is_busy;
     size_t question;
     struct ica_retries after_failure;
     struct ica_retries while_loading; /* before the server has its model */
-    enum ica_chat_dialect dialect;    /* that the body is written in */
+    enum ica_chat_dialect dialect;    /* the request variant that `body` uses */
     bool has_schema;
     struct ica_buffer body;
     struct ica_call call;
@@ -60,8 +60,8 @@ struct chat {
     bool is_awake;          /* it has answered as one that has its model */
     enum ica_chat_dialect dialect;
     bool refuses_schema;
-    struct ica_caption_failure last; /* of the questions that failed last ... */
-    size_t n_same;                   /* ... this many in a row */
+    struct ica_caption_failure last; /* the latest failure */
+    size_t n_same;                   /* how many questions in a row have failed like that */
     bool stopped;                    /* nothing more is asked, because of: */
     char stop_note[ICA_MAX_NOTE];
 };
@@ -260,7 +260,7 @@ static void fail(struct chat *chat, struct slot *slot, struct ica_caption_failur
     if (failure.trouble == ICA_CAPTION_LOADING && wait_for_model(chat, slot)) {
         return;
     }
-    /* Nobody waits a second time for what would only begin anew. */
+    /* A retry would only restart the loading. */
     bool is_loading = failure.trouble == ICA_CAPTION_LOADING;
     failure.lasts |= is_loading || (failure.trouble == ICA_CAPTION_TIMED_OUT && !chat->is_awake);
     const struct ica_caption_circumstances circumstances = {

@@ -14,9 +14,9 @@
 #include "domain/caption/caption_text.h"
 #include "support/json/json_building.h"
 
-#define MAX_URL_BYTES   (9u << 20)        /* of one picture */
-#define MAX_SAID_BYTES  ((size_t)1 << 16) /* of the parts of an answer together */
-#define MAX_OBJECTS     16                /* that are tried as the answer */
+#define MAX_URL_BYTES   (9u << 20)        /* the limit for a picture's data URL */
+#define MAX_SAID_BYTES  ((size_t)1 << 16) /* the limit for a reply's joined text parts */
+#define MAX_OBJECTS     16                /* how many JSON objects in a reply are tried */
 #define MAX_KEY         24
 #define TOKENS_PER_NAME 32
 #define BAD_REQUEST     400

@@ -266,7 +266,8 @@ static bool is_caption(const struct naming *naming, const struct ica_description
            description->score == 0 && !*description->note && !strpbrk(description->text, ",(");
 }
 
-/* The server is told their names, and a new group may join one of them. */
+/* Add the groups that a server has named before. The prompt lists their names, and a new group may
+ * be merged into one. */
 static void add_settled_groups(struct batch *batch)
 {
     const struct naming *naming = batch->naming;
