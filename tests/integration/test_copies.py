@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """--copy-to and --link-to, including interrupted runs."""
 
+import contextlib
 import hashlib
 import json
 import os
@@ -175,10 +176,10 @@ class Copies(unittest.TestCase):
         """False if the program was faster."""
         with subprocess.Popen(command, cwd=self.folder, stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL) as child:
             while child.poll() is None:
-                part = next((self.folder / "out").rglob("*.part"), None)
-                if part and part.exists() and part.stat().st_size > 1 << 20:  # the film
-                    child.send_signal(signal.SIGKILL)
-                    break
+                with contextlib.suppress(FileNotFoundError):  # a photo's part is renamed at any moment
+                    if any(part.stat().st_size > 1 << 20 for part in (self.folder / "out").rglob("*.part")):  # the film
+                        child.send_signal(signal.SIGKILL)
+                        break
                 time.sleep(0.001)
         return child.returncode == -signal.SIGKILL
 
