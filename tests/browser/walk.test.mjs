@@ -353,7 +353,10 @@ class Walk {
   async #checkExport(parts, looseTitle) {
     const { groups, loose } = this.window.shown;
     const wanted = inOrder({ groups: [...groups, { title: looseTitle, photos: loose }], loose: [] });
-    const named = parts.map(({ title, photos }) => ({ photos, title: title?.replace(/ \(\d+\)$/, "") ?? wanted.groups[0].title })); // Folders cannot share a name.
+    const named = parts.map(({ title, photos }) => {
+      const shown = wanted.groups.find((group) => group.photos.includes(photos[0]))?.title;
+      return { photos, title: (title ?? shown) === shown ? shown : title.replace(/ \(\d+\)$/, "") }; // Folders cannot share a name.
+    });
     assert.deepEqual(linesOf(inOrder({ groups: named, loose: [] })), linesOf(wanted));
     await this.#checkSame();
   }

@@ -409,6 +409,7 @@ async function work(otherOptions, throwsRefusal = false, effort = "") {
       onProgress: (event) => (run ? run.names.showProgress(event) : progress.update(event)) });
     const seconds = progress.stop();
     const collection = new code.Collection(answer, { log: logForChosen(), options, skipped: images.skipped });
+    runs().filter((earlier) => earlier?.images === images).forEach((earlier) => collection.keepNamesOf(earlier.collection));
     images.takeThumbnails(answer);
     describePhotos(answer, (id) => (!originals && images.get(id)?.format ? images.get(id) : null));
     run = { collection, images, options, seconds, isPreview: final !== null };

@@ -526,6 +526,14 @@ export class Collection extends EventTarget {
     this.#retitle(() => texts.forEach(([ids, cluster]) => this.#texts.set(ids, cluster)));
   }
 
+  /** Where this run only repeats an earlier one, edited groups keep the names that they were given there. @param {Collection} earlier */
+  keepNamesOf(earlier) {
+    const input = (/** @type {Collection} */ run) => JSON.stringify([run.#options, run.answer.describer, [...run.#answer.rows.keys()]]);
+    if (input(this) === input(earlier)) {
+      this.#retitle(() => this.#texts.complete(earlier.#texts));
+    }
+  }
+
   /** Make all groups `outdated`: the server has a better describer now. */
   expireDescriptions() {
     this.#retitle(() => this.#texts.expire());

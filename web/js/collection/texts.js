@@ -50,6 +50,15 @@ export class Texts {
       broad, evidence: evidence ?? [], suggestions, round: this.#round });
   }
 
+  /** Add the current texts of the same images that this lacks. @param {Texts} other */
+  complete(other) {
+    for (const [key, text] of other.#known) {
+      if (text.round === other.#round && !this.#known.has(key)) {
+        this.#known.set(key, { ...text, round: this.#round });
+      }
+    }
+  }
+
   /** All texts so far are outdated; they are shown until others replace them. */
   expire() {
     this.#round++;
