@@ -2,12 +2,13 @@
 # SPDX-License-Identifier: Apache-2.0
 """Score `--describer openai` on labelled sets, with recorded answers in place of a captioning server.
 
-usage: bench_server.py PROGRAM [SET ...] [--answers FILE] [--requests FOLDER] [--url URL] [--names]
+usage: bench_server.py PROGRAM [SET ...] [--answers FILE] [--requests FOLDER] [--url URL] [--names] [--by | --subject]
 
 An answer belongs to one request, byte for byte, and another processor may find other groups. A request without
 an answer goes to FOLDER as ID.jpg and ID.txt, and its set gets no score. Let a vision-language model that sees
 nothing else write its reply to ID.json, and run this again: the reply moves into FILE. A set with several sheets
-takes several rounds. With --url, a real server answers instead.
+takes several rounds. With --url, a real server answers instead. --by sorts each field set by a phrase that its owner
+might type. --subject tells the program what the set shows, and uses no server.
 needs: what scoreboard.py needs
 """
 import argparse
@@ -26,8 +27,11 @@ import numpy as np
 import photo_sets
 from sklearn.metrics import adjusted_rand_score
 
-FIELD_SETS = ["chess-pieces", "plankton", "app-icons", "electronic-parts",  # the method was designed on these four
-              "aerial-scenes", "desktop-screenshots", "rocks", "solar-cells"]
+# The values of --subject and --by. The methods were designed on the first four sets.
+FIELD_SETS = {"chess-pieces": ("chess pieces", "which piece it is"), "plankton": ("plankton", "kind of organism"),
+              "app-icons": ("icons", "what the icon depicts"), "electronic-parts": ("electronic components", "type of component"),
+              "aerial-scenes": ("aerial views", "land use"), "desktop-screenshots": ("screenshots", "which application it is"),
+              "rocks": ("rocks", "type of rock"), "solar-cells": ("solar cells", "cell type, and whether it is defective")}
 MIN_NAME_COSINE = 0.5
 
 
@@ -71,8 +75,10 @@ def cluster(program: str, name: str, *options: str) -> list[tuple[str, list[str]
     with tempfile.TemporaryDirectory() as folder:
         for number, photo in enumerate(photos):
             pathlib.Path(folder, f"{number}{photo.file.suffix}").write_bytes(photo.file.read_bytes())
-        result = json.loads(subprocess.check_output([program, "cluster", "-q", "-f", "json", *options, folder],
-                                                    stderr=subprocess.DEVNULL))
+        done = subprocess.run([program, "cluster", "-q", "-f", "json", *options, folder], capture_output=True, text=True, check=False)
+    if done.returncode != 0 and "returned 404" not in done.stderr:
+        raise SystemExit(done.stderr)
+    result = json.loads(done.stdout) if done.returncode == 0 else {"clusters": []}
     return [(group["description"], [photos[int(pathlib.Path(image).stem)].labels[0] for image in group["image_ids"]])
             for group in result["clusters"]]
 
@@ -93,11 +99,13 @@ def score(groups: list[tuple[str, list[str]]], encoder: bench_library.TextEncode
 def main() -> None:
     parser = argparse.ArgumentParser(usage=__doc__)
     parser.add_argument("program")
-    parser.add_argument("sets", nargs="*", default=FIELD_SETS)
+    parser.add_argument("sets", nargs="*", default=list(FIELD_SETS))
     parser.add_argument("--answers", type=pathlib.Path, default=pathlib.Path(__file__).with_name("server-answers.json"))
     parser.add_argument("--requests", type=pathlib.Path, default=photo_sets.ROOT / "build/server-requests")
     parser.add_argument("--url")
     parser.add_argument("--names", action="store_true", help="list the groups")
+    parser.add_argument("--by", action="store_true")
+    parser.add_argument("--subject", action="store_true")
     args = parser.parse_args()
     replay = Replay(json.loads(args.answers.read_text(encoding="utf-8")) if args.answers.exists() else {}, args.requests)
     threading.Thread(target=replay.serve_forever, daemon=True).start()
@@ -105,10 +113,12 @@ def main() -> None:
               "--openai-url", args.url or f"http://127.0.0.1:{replay.server_port}")
     encoder = bench_library.TextEncoder()
     rows = []
-    print("set: groups, ARI, named by default -> with the server; requests")
+    print("set: groups, ARI, named by default -> with the options; requests")
     for name in args.sets:
         replay.asked.clear()
-        before, after = cluster(args.program, name), cluster(args.program, name, *server)
+        options = (("--subject", FIELD_SETS[name][0]) if args.subject else
+                   (*server, "--by", FIELD_SETS[name][1]) if args.by else server)
+        before, after = cluster(args.program, name), cluster(args.program, name, *options)
         if missing := set(replay.asked) - replay.answers.keys():
             print(f"{name}: {len(missing)} unanswered in {args.requests}", flush=True)
             continue

@@ -62,6 +62,10 @@ class Collection(Curation, Albums, Classes):
         return [Theme(theme["description"], members) for theme in document.get("themes", [])
                 if (members := [group for group in groups if group.theme == theme["description"]])]
 
+    def suggest(self) -> list[str]:
+        """Up to three other ways to sort the images, each a value for `by`. It needs the option `openai_url`."""
+        return [row["by"] for row in program.ask("collections", *self._options, "suggest", self.name)["suggestions"]]
+
     @property
     def places(self) -> dict[str, Place]:
         """The place of each image that has a GPS position."""

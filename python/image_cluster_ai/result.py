@@ -193,6 +193,11 @@ class Result:
         """A sentence that explains how the groups were chosen."""
         return str(self.document["reason"])
 
+    @property
+    def suggested_by(self) -> list[str]:
+        """With describer="openai", up to three other ways to sort these images. Each is a value for `by`."""
+        return list(self.document.get("suggested_by", []))
+
     def to_pandas(self) -> Any:
         """A DataFrame with one row per image: label, group description, scores, file metadata and theme."""
         import pandas as pd

@@ -95,6 +95,10 @@ class Collection(Curation, Albums, Classes):
         return [Theme(theme["description"], [group for group in groups if group.theme == theme["description"]])
                 for theme in self._read("/themes", grouping=self._grouping)["themes"]]
 
+    def suggest(self) -> list[str]:
+        """Up to three other ways to sort the images, each a value for `by`. Empty if the server has no captioning server."""
+        return list(self._read("/suggested-by")["suggested_by"])
+
     @property
     def places(self) -> dict[str, Place]:
         """The place of each image that has a GPS position."""
@@ -151,8 +155,7 @@ class Collection(Curation, Albums, Classes):
         grouping beside this one. Returns the collection as seen through the resulting grouping."""
         settings = {option: as_one_value(option, value) for option, value in options.items() if value is not None}
         old = next(known for known in self._read("")["groupings"] if self._grouping in (0, known["id"]))
-        if "vocabulary" in old["settings"]:
-            settings.setdefault("vocabulary", old["settings"]["vocabulary"])
+        settings = {name: value for name, value in old["settings"].items() if name in ("vocabulary", "subject")} | settings
         if name:
             made = self._client.read("POST", f"{self._path}/groupings", body={"name": name, "settings": settings})
         else:

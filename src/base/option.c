@@ -70,16 +70,21 @@ size_t ica_option_list_next(const char *list, size_t *offset)
     return length;
 }
 
+bool ica_option_list_has_only(const char *list, const struct ica_choice *choices)
+{
+    bool is_known = true;
+    for (size_t at = 0, n; is_known && (n = ica_option_list_next(list, &at)); at += n) {
+        char item[ICA_MAX_OPTION_NAME];
+        (void)snprintf(item, sizeof item, "%.*s", (int)n, list + at);
+        is_known = ica_choice_find(choices, item, &(int){0});
+    }
+    return is_known;
+}
+
 static bool parse_list(const struct ica_option *option, const char *value, char *place)
 {
     size_t size = strlen(value);
     bool is_valid = (double)size <= option->max && ica_text_is_utf8(value, size);
-    for (size_t at = 0, n; is_valid && option->choices && (n = ica_option_list_next(value, &at));
-         at += n) {
-        char item[ICA_MAX_OPTION_NAME];
-        (void)snprintf(item, sizeof item, "%.*s", (int)n, value + at);
-        is_valid = ica_choice_find(option->choices, item, &(int){0});
-    }
     if (is_valid) {
         memcpy(place, value, size + 1);
     }
@@ -231,7 +236,6 @@ void ica_option_range(const struct ica_option *option, char *text, size_t size)
         break;
     case ICA_OPTION_CHOICE:
     case ICA_OPTION_TEXT:
-    case ICA_OPTION_LIST:
         if (option->choices) {
             list_choices(option->choices, text, size);
         }
@@ -239,6 +243,7 @@ void ica_option_range(const struct ica_option *option, char *text, size_t size)
     case ICA_OPTION_FLAG:
         (void)snprintf(text, size, "true, false");
         break;
+    case ICA_OPTION_LIST:
     case ICA_OPTION_PATTERNS:
     case ICA_OPTION_UNSET:
         break;
@@ -256,8 +261,11 @@ void ica_option_expectation(const struct ica_option *option, char *text, size_t 
         [ICA_OPTION_TEXT] = "a string%s",
         [ICA_OPTION_CHOICE] = "one of %s",
         [ICA_OPTION_PATTERNS] = "one of at most " ICA_TEXT_OF(ICA_MAX_PATH_PATTERNS) " patterns%s",
-        [ICA_OPTION_LIST] = "a list in UTF-8 of under " ICA_TEXT_OF(ICA_MAX_OPTION_LIST) " bytes%s",
     };
+    if (option->type == ICA_OPTION_LIST) {
+        (void)snprintf(text, size, "a text in UTF-8 of under %.0f bytes", option->max + 1);
+        return;
+    }
     enum ica_option_type type = option->choices ? ICA_OPTION_CHOICE : option->type;
     char range[MAX_RANGE];
     ica_option_range(option, range, sizeof range);

@@ -40,7 +40,7 @@ struct ica_option {
     const char *fallback; /* the default as one would type it; NULL: all zero or "" */
     double min;           /* NUMBER, SIZE, REAL */
     double max;
-    /* for CHOICE, optional for TEXT and LIST; a NULL name ends it */
+    /* for CHOICE, optional for TEXT; a LIST takes other items too. A NULL name ends it. */
     const struct ica_choice *choices;
     const char *help;    /* part of a sentence, without capital or full stop; `code` in backticks */
     const char *details; /* extra sentences for the reference docs, or NULL */
@@ -57,6 +57,9 @@ bool ica_option_parse(const struct ica_option *option, const char *value, void *
 /* Find the item of `list` at or after `*offset`, and return its length; 0 at the end. Items are
  * separated by commas, or by line breaks if there are any. Blanks around them do not count. */
 size_t ica_option_list_next(const char *list, size_t *offset);
+
+/* Whether every item of `list` is one of the choices. */
+bool ica_option_list_has_only(const char *list, const struct ica_choice *choices);
 
 /* Format the value at `place`: the inverse of ica_option_parse(). Truncated to `size`. */
 void ica_option_value(const struct ica_option *option, const void *place, char *text, size_t size);

@@ -224,7 +224,7 @@ static enum ica_status cluster(struct ica_program *program, const struct ica_set
 {
     struct ica_settings settled = *settings;
     struct job job = {.settings = &settled,
-                      .is_by_person = strstr(settings->grouping.by, ICA_BY_PERSON) != NULL,
+                      .is_by_person = ica_grouping_is_by_person(&settings->grouping),
                       .feed.takeout = program->takeout,
                       .like.examples.takeout = program->takeout,
                       .like.tables = program->group_list,

@@ -7,7 +7,7 @@
 #include "cli/settings.h"
 
 #define ICA_MAX_USAGES         2
-#define ICA_MAX_COMMON_OPTIONS 18
+#define ICA_MAX_COMMON_OPTIONS 19
 
 /* An option that the short help lists. */
 struct ica_common_option {

@@ -394,7 +394,7 @@ static enum ica_status check_sorting(const struct ica_settings *settings, struct
         *settings->move_back && (copies || *settings->move_to)
             ? "--move-back takes no other target."
         : *settings->move_to && copies ? "--move-to cannot be used with --copy-to or --link-to."
-        : *settings->move_to && strstr(settings->grouping.by, ICA_BY_PERSON)
+        : *settings->move_to && ica_grouping_is_by_person(&settings->grouping)
             ? "--move-to cannot be used with --by person, since a photo may show several people."
         : settings->dry_run && !copies && !*settings->move_to && !*settings->move_back
             ? "--dry-run needs --copy-to, --link-to, --move-to or --move-back."

@@ -290,6 +290,10 @@ static void foot(struct table *table, size_t n_themes, size_t n_groups)
     if (!ica_reason_only_counts(&result->clustering, result->language, result->reason)) {
         ica_write_wrapped(table->out, result->reason, 0, table->console->columns);
     }
+    for (size_t i = 0; i < result->suggested_by.n; i++) {
+        ica_write_text(table->out, i == 0 ? "Other ways to sort them, with --by:\n  " : "  ");
+        ica_write_line(table->out, result->suggested_by.items[i], SIZE_MAX);
+    }
     if (n_themes > 0) {
         ica_write_wrapped(table->out,
                           "--all-groups lists every group, with its most typical images.", 0,

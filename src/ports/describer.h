@@ -23,6 +23,10 @@ struct ica_describe_request {
     const struct ica_clustering *clustering;
     enum ica_language language;
     struct ica_pictures *pictures; /* pixels for each row; NULL if unavailable */
+    /* Only a describer that compares groups reads these: */
+    const char *subject; /* what all images show; NULL or "" if the user has not said */
+    const char *task;    /* what to say of each cluster, in place of its name; or NULL */
+    size_t n_images;     /* to show of each cluster; 0 for the usual number */
 };
 
 struct ica_describer;
@@ -38,6 +42,14 @@ struct ica_describer_ops {
                                 const struct ica_describe_request *request,
                                 const struct ica_monitor *monitor, struct ica_group_caption *out,
                                 struct ica_error *err);
+
+    /* Fill the all-zero `out` with other ways to sort the images, each of which is a cluster of the
+     * request. A failure only leaves it empty, except for ICA_ECANCELLED and ICA_ENOMEM. NULL if
+     * the describer cannot do that. */
+    enum ica_status (*suggest)(struct ica_describer *self,
+                               const struct ica_describe_request *request,
+                               const struct ica_monitor *monitor, struct ica_criteria *out,
+                               struct ica_error *err);
 
     /* Releases everything, `self` included. */
     void (*destroy)(struct ica_describer *self);

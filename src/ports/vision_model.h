@@ -8,7 +8,7 @@
 #include "domain/description/description.h"
 #include "domain/image/pixels.h"
 
-#define ICA_MAX_VISION_NAMES 20
+#define ICA_MAX_VISION_NAMES 48
 
 /* Borrowed for the call. */
 struct ica_vision_question {

@@ -4,7 +4,7 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { createServer } from "node:http";
-import { basename } from "node:path";
+import { basename, dirname } from "node:path";
 import { json } from "node:stream/consumers";
 import { after, before } from "node:test";
 
@@ -30,9 +30,12 @@ function holdCaptions() {
 before(async () => {
   let count = 0;
   captions = createServer(async (request, response) => {
-    const keys = (await json(request)).response_format.json_schema.schema.required;
+    const { messages: [{ content: [{ text: prompt }] }], response_format: format } = await json(request);
+    const keys = format.json_schema.schema.required;
     const control = Math.floor(keys.length / 2);
-    const names = Object.fromEntries(keys.map((key, row) => [key, row === control ? "4729" : `caption ${count++}`]));
+    const nameOf = (row) => (prompt.includes("sorted by") ? ["round things", "tall things"][row % 2] : `caption ${count++}`);
+    const names = prompt.includes("ways to sort") ? { 1: "shape", 2: "<b>size</b>s", 3: "purpose", 4: "4729" }
+      : Object.fromEntries(keys.map((key, row) => [key, row === control ? "4729" : nameOf(row)]));
     await gate;
     response.setHeader("content-type", "application/json");
     response.end(JSON.stringify({ choices: [{ finish_reason: "stop", message: { content: JSON.stringify(names) } }] }));
@@ -92,6 +95,34 @@ pageTest("groups are shown before their better names, and edits are kept", () =>
     await page.reload();
     await titled(client, lights, CAPTION);
   });
+
+async function groupByOwnWords(client) {
+  const { page } = client;
+  await page.locator(".group-by [aria-haspopup]").click();
+  await page.getByRole("menuitemradio", { name: t("groupBy.words.entry") }).click();
+  await page.getByRole("button", { name: "purpose" }).waitFor();
+  await assertAccessible(page, "the dialog for own words");
+  await page.getByRole("dialog").getByRole("button", { name: "shape" }).click();
+  await keyOf(client, /^Round things$/);
+  await page.locator(".group-by", { hasText: "shape" }).waitFor();
+  await page.getByRole("button", { name: t("groupBy.words.edit") }).click();
+  assert.deepEqual((await page.getByLabel(t("mine.names")).inputValue()).toLowerCase().split(", ").sort(), ["round things", "tall things"]);
+}
+
+pageTest("a result is grouped by suggested words, and its categories can be edited", () => server.url, { widths: [390] }, async (page) => {
+  const client = new Client(page);
+  await client.cluster(PHOTOS);
+  await groupByOwnWords(client);
+});
+
+pageTest("so is a collection", () => server.url, { widths: [1440] }, async (page) => {
+  const client = new Client(page);
+  const response = await fetch(`${server.api}/v1/collections`, { method: "POST", headers: { "content-type": "application/json" },
+    body: JSON.stringify({ name: "Shapes", folder: dirname(PHOTOS[0]) }) });
+  await page.goto(`${server.url}#/c/${(await response.json()).id}`);
+  await client.waitForCards(6);
+  await groupByOwnWords(client);
+});
 
 // The job may raise the revision just before an edit, which the page then sends again.
 const RESENT = /status of 412 .*decisions$/;

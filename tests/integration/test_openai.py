@@ -20,6 +20,7 @@ from server import SAMPLES, Server, form_of_parts, main, part, read_file
 KEY = "sk-integration-0123456789abcdef"
 OK, INVALID, NOT_FOUND, CANCELLED = 0, 2, 5, 8
 TIMEOUT_S = 240
+WAYS = ["kind of object", "size"]
 CONTROL_NUMBER = "4729"  # on the middle row of each sheet
 PHOTOS = [name for name in sorted(os.listdir(SAMPLES)) if name.split("-")[0] in ("balloon", "mug")]
 
@@ -38,6 +39,7 @@ class Captions(http.server.ThreadingHTTPServer):
         self.reply = reply or (lambda number: (200, self.names(number, lambda i: f"Caption {number}.{i}")))
         self.key, self.language, self.side = key, language, side
         self.requests, self.problems = [], []
+        self.asked_for_ways = []  # these requests are answered with WAYS, and are not among the others
         self.lock = threading.Lock()
         self.url = f"http{'s' if certificate else ''}://127.0.0.1:{self.server_port}/v1"
         if certificate:
@@ -87,6 +89,10 @@ class Handler(http.server.BaseHTTPRequestHandler):
     def do_POST(self):
         body = self.rfile.read(int(self.headers["Content-Length"]))
         captions = self.server
+        if b"ways to sort" in body:
+            captions.asked_for_ways.append(body)
+            self.send(200, completion(json.dumps(dict(zip("1234", [*WAYS, "Kind of Object", CONTROL_NUMBER], strict=True)))))
+            return
         with captions.lock:
             number = len(captions.requests)
             captions.requests.append(body)
@@ -95,7 +101,9 @@ class Handler(http.server.BaseHTTPRequestHandler):
                                       captions.check(self.path, self.headers, body) if wrong]
             except (KeyError, ValueError, IndexError, TypeError) as error:
                 captions.problems.append(repr(error))
-        status, document = captions.reply(number)
+        self.send(*captions.reply(number))
+
+    def send(self, status, document):
         data = document if isinstance(document, bytes) else json.dumps(document).encode()
         self.send_response(status)
         self.send_header("Content-Type", "application/json")

@@ -470,7 +470,8 @@ function drawResults() {
   results.addEventListener("settings", showSettings);
   const existing = runs().map((one) => one.options);
   const starts = { found: canKeep && !isOwn(options) ? options : undefined, keepsConfirmed: canKeep, start: startMine };
-  const groupings = () => ({ shown: options, existing, mine: existing.filter(isOwn).at(-1), canAdd: true, choose: showBy, starts });
+  const groupings = () => ({ shown: options, existing, mine: existing.filter(isOwn).at(-1), canAdd: true, choose: showBy, starts,
+    suggest: () => shown.names.suggestedBy() });
   results.show(collection, sent, { seconds, notes, groupings, save: canKeep ? keepResult : null });
 }
 

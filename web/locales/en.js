@@ -119,6 +119,7 @@ export default {
         group: "Put in one group",
         assign: "Add to the nearest group",
       },
+      subject: { label: "What all photos show" },
       describer: {
         label: "Group names",
         concepts: "Short names",
@@ -502,6 +503,16 @@ export default {
       "time-of-day": "Time of day",
     },
     more: "More",
+    words: {
+      entry: "Your own words …",
+      label: "What to sort by",
+      example: "kind of damage",
+      why: "The captioning server looks at some of the photos, proposes groups for your words, and sorts the photos into them.",
+      asking: "Asking for suggestions …",
+      start: "Sort",
+      proposed: "The captioning server proposed these groups.",
+      edit: "Edit their names …",
+    },
   },
   byEvent: {
     alone: "No trip",

@@ -122,6 +122,7 @@ export default {
         group: "Reunir en un grupo",
         assign: "Añadir al grupo más cercano",
       },
+      subject: { label: "Qué muestran todas las fotos" },
       describer: {
         label: "Nombres de los grupos",
         concepts: "Nombres cortos",
@@ -508,6 +509,16 @@ export default {
       "time-of-day": "Momento del día",
     },
     more: "Más",
+    words: {
+      entry: "Tus propias palabras …",
+      label: "Criterio",
+      example: "tipo de daño",
+      why: "El servidor de descripciones ve algunas de las fotos, propone grupos para tus palabras y reparte las fotos entre ellos.",
+      asking: "Pidiendo sugerencias …",
+      start: "Repartir",
+      proposed: "El servidor de descripciones propuso estos grupos.",
+      edit: "Editar los nombres …",
+    },
   },
   byEvent: {
     alone: "Sin viaje",

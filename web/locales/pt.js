@@ -122,6 +122,7 @@ export default {
         group: "Reunir em um grupo",
         assign: "Adicionar ao grupo mais próximo",
       },
+      subject: { label: "O que todas as fotos mostram" },
       describer: {
         label: "Nomes dos grupos",
         concepts: "Nomes curtos",
@@ -512,6 +513,16 @@ export default {
       "time-of-day": "Hora do dia",
     },
     more: "Mais",
+    words: {
+      entry: "Suas próprias palavras …",
+      label: "Critério",
+      example: "tipo de dano",
+      why: "O servidor de legendas vê algumas das fotos, propõe grupos para as suas palavras e distribui as fotos por eles.",
+      asking: "Pedindo sugestões …",
+      start: "Distribuir",
+      proposed: "O servidor de legendas propôs estes grupos.",
+      edit: "Editar os nomes …",
+    },
   },
   byEvent: {
     alone: "Sem viagem",

@@ -14,7 +14,7 @@ from ..options import Option
 
 _ENGINE = ("model", "precision", "device", "max_pixels", "sandbox", "data_dir", "models_dir", "cache_dir", "phrases", "own_concepts")
 _DECODING = ("pixels", "max_file_size")
-_NAMING = ("describer", "language", "themes", "effort", "vocabulary", "like")
+_NAMING = ("describer", "language", "themes", "effort", "vocabulary", "subject", "like")
 _DUPLICATES = ("duplicate_threshold",)
 _GROUPING = ("strategy", "clusters", "granularity", "min_cluster_size", "min_samples", "cluster_selection_method",
              "cluster_selection_epsilon", "neighbours", "seed", "linkage", "distance_threshold", "noise")

@@ -70,6 +70,33 @@ enum ica_status ica_collection_run_open(struct ica_collection_run *run,
     return status;
 }
 
+enum ica_status ica_collection_run_open_visible(struct ica_collection_run *run,
+                                                struct ica_collections *collections,
+                                                const struct ica_snapshot *snapshot, size_t most,
+                                                const struct ica_monitor *monitor,
+                                                struct ica_error *err)
+{
+    const struct ica_snapshot_images *images = snapshot->images;
+    int64_t *numbers = ica_array_new(images->n, sizeof *numbers);
+    if (!numbers) {
+        return ica_error_nomem(err, "the images");
+    }
+    size_t n_visible = 0;
+    for (size_t i = 0; i < images->n; i++) {
+        if (images->items[i].is_embedded && !images->items[i].is_hidden) {
+            numbers[n_visible++] = images->numbers[i];
+        }
+    }
+    size_t n = ica_size_min(n_visible, most);
+    for (size_t i = 0; i < n; i++) {
+        numbers[i] = numbers[i * n_visible / n];
+    }
+    enum ica_status status =
+        ica_collection_run_open(run, collections, snapshot, numbers, n, true, monitor, err);
+    free(numbers);
+    return status;
+}
+
 struct siglip_scan {
     struct ica_collection_run *run;
     const int64_t *numbers; /* the image number of each row */

@@ -34,6 +34,14 @@ enum ica_status ica_collection_run_open(struct ica_collection_run *run,
                                         const struct ica_monitor *monitor,
                                         struct ica_error *err) ICA_MUST_CHECK;
 
+/* The same, for a run that shows images to a captioning server: with the images that are not
+ * hidden, or `most` of them that are evenly spread. */
+enum ica_status ica_collection_run_open_visible(struct ica_collection_run *run,
+                                                struct ica_collections *collections,
+                                                const struct ica_snapshot *snapshot, size_t most,
+                                                const struct ica_monitor *monitor,
+                                                struct ica_error *err) ICA_MUST_CHECK;
+
 /* Give the run the SigLIP embeddings that the store has of its images, and store those that it
  * computes. Fails in the same ways. */
 enum ica_status ica_collection_run_add_siglip(struct ica_collection_run *run,

@@ -98,6 +98,13 @@ enum ica_status ica_grouping_settings_check_change(const char *old, const char *
                : ICA_OK;
 }
 
+bool ica_grouping_settings_have_own_words(const char *settings)
+{
+    struct ica_grouping_options options = {0};
+    ica_settings_text_get(settings, "by", options.by, sizeof options.by);
+    return ica_grouping_has_own_words(&options);
+}
+
 void ica_grouping_settings_model(const char *settings, char model[ICA_MAX_MODEL_NAME])
 {
     ica_settings_text_get(settings, EMBEDDINGS, model, ICA_MAX_MODEL_NAME);

@@ -17,6 +17,9 @@ enum ica_status ica_grouping_settings_read(const char *settings,
                                            struct ica_grouping_options *out,
                                            struct ica_error *err) ICA_MUST_CHECK;
 
+/* Whether valid settings have the user's own words for `by`. */
+bool ica_grouping_settings_have_own_words(const char *settings);
+
 /* The value of "embeddings" in valid settings; "" if absent. */
 void ica_grouping_settings_model(const char *settings, char model[ICA_MAX_MODEL_NAME]);
 

@@ -9,6 +9,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/memory.h"
 #include "base/scratch.h"
 
 struct cached_describer {
@@ -49,6 +50,11 @@ static void make_key(const struct ica_describer *describer,
     ica_sha256_init(&hash);
     ica_sha256_add(&hash, describer->ops->name, strlen(describer->ops->name) + 1);
     ica_sha256_add(&hash, language, strlen(language) + 1);
+    const char *const questions[] = {request->subject, request->task};
+    for (size_t i = 0; i < ICA_ARRAY_LEN(questions); i++) {
+        const char *text = questions[i] ? questions[i] : "";
+        ica_sha256_add(&hash, text, strlen(text) + 1);
+    }
     ica_sha256_add(&hash, members, cluster->n_members * sizeof *members);
     ica_sha256_text(&hash, key->text);
 }
@@ -89,6 +95,15 @@ static enum ica_status describe(struct ica_describer *self,
     return status;
 }
 
+static enum ica_status suggest(struct ica_describer *self,
+                               const struct ica_describe_request *request,
+                               const struct ica_monitor *monitor, struct ica_criteria *out,
+                               struct ica_error *err)
+{
+    struct ica_describer *inner = ((struct cached_describer *)self)->inner;
+    return inner->ops->suggest(inner, request, monitor, out, err);
+}
+
 static void destroy(struct ica_describer *self)
 {
     ica_describer_destroy(((struct cached_describer *)self)->inner);
@@ -104,7 +119,8 @@ enum ica_status ica_describer_add_cache(struct ica_describer **describer,
     }
     *cached = (struct cached_describer){
         .base.ops = &cached->ops,
-        .ops = {(*describer)->ops->name, (*describer)->ops->compares_groups, describe, destroy},
+        .ops = {(*describer)->ops->name, (*describer)->ops->compares_groups, describe,
+                (*describer)->ops->suggest ? suggest : NULL, destroy},
         .inner = *describer,
         .cache = cache,
     };

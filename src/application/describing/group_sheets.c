@@ -34,11 +34,12 @@ static enum ica_status show_image(struct ica_contact_sheet *sheet, size_t row, s
 static bool is_copy_of_any(const struct ica_clustering *clustering, size_t image,
                            const size_t others[], size_t n)
 {
-    int32_t set = clustering->memberships[image].duplicate_set;
-    while (n > 0 && clustering->memberships[others[n - 1]].duplicate_set != set) {
-        n--;
+    bool is_copy = false;
+    for (size_t i = 0; i < n; i++) {
+        int32_t set = clustering->memberships[others[i]].duplicate_set;
+        is_copy |= set != ICA_NOISE && set == clustering->memberships[image].duplicate_set;
     }
-    return set != ICA_NOISE && n > 0;
+    return is_copy;
 }
 
 enum ica_status ica_sheet_show_group(struct ica_contact_sheet *sheet, size_t row,

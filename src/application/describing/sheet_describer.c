@@ -25,7 +25,7 @@
 #define MAX_PROMPT_BYTES       ((size_t)64 << 10)
 #define MIN_FOR_ONE_NAME       3 /* groups; fewer may well show the same */
 
-static_assert(ICA_SHEET_ROWS <= ICA_MAX_VISION_NAMES, "each row gets a name");
+static_assert(ICA_SINGLES_PER_SHEET < ICA_MAX_VISION_NAMES, "each row gets a name");
 
 static const char usual_prompt[] =
     "Name each group in {language}, as the owner of these images would name its folder: a plural "
@@ -48,6 +48,7 @@ struct work {
     const struct ica_describe_request *request;
     const struct ica_monitor *monitor;
     struct ica_vision_chat *chat;
+    size_t n_images; /* per row */
     struct ica_group_caption *out;
     size_t *open; /* the clusters of this round; those that get another move to the front */
     size_t n_open;
@@ -56,7 +57,7 @@ struct work {
 };
 
 struct sheet {
-    size_t clusters[GROUPS_PER_SHEET];
+    size_t clusters[ICA_SINGLES_PER_SHEET];
     size_t n;
     struct ica_contact_sheet drawing;
     struct ica_buffer prompt;
@@ -89,8 +90,7 @@ static enum ica_status draw(struct work *work, struct sheet *sheet, uint32_t max
                             struct ica_error *err)
 {
     struct ica_contact_sheet *drawing = &sheet->drawing;
-    enum ica_status status =
-        ica_sheet_init(drawing, sheet->n + 1, work->describer->options.n_images, max_cell, err);
+    enum ica_status status = ica_sheet_init(drawing, sheet->n + 1, work->n_images, max_cell, err);
     for (size_t row = 0; row <= sheet->n && !status; row++) {
         ica_sheet_label(drawing, row, row + 1);
     }
@@ -119,14 +119,14 @@ static enum ica_status append_task(const struct work *work, struct ica_buffer *o
 {
     static const char language_mark[] = "{language}";
     static const char images_mark[] = "{images}";
-    const char *rest = work->describer->prompt;
+    const char *rest = work->request->task ? work->request->task : work->describer->prompt;
     enum ica_status status = ICA_OK;
     while (*rest && !status) {
         if (ica_text_starts_with(rest, language_mark)) {
             status = ica_buffer_append_text(out, ica_language_name(work->request->language), err);
             rest += strlen(language_mark);
         } else if (ica_text_starts_with(rest, images_mark)) {
-            status = ica_buffer_printf(out, err, "%zu", work->describer->options.n_images);
+            status = ica_buffer_printf(out, err, "%zu", work->n_images);
             rest += strlen(images_mark);
         } else {
             size_t length = 1 + strcspn(rest + 1, "{");
@@ -162,16 +162,29 @@ static enum ica_status append_names_in_use(const struct work *work, struct ica_b
     return status;
 }
 
+static enum ica_status append_layout(const struct work *work, const struct sheet *sheet,
+                                     struct ica_buffer *out, struct ica_error *err)
+{
+    const char *subject = work->request->subject;
+    enum ica_status status = ica_buffer_printf(
+        out, err,
+        "This contact sheet has %zu strips, each with its number at the left. A strip shows %s a "
+        "set of images.\n\n",
+        sheet->n + 1, work->n_images > 1 ? "some images of one group from" : "one image of");
+    return status || !subject || !*subject
+               ? status
+               : ica_buffer_printf(
+                     out, err,
+                     "The owner says what all of them show: %s. Your answer must fit that.\n\n",
+                     subject);
+}
+
 static enum ica_status write_prompt(const struct work *work, struct sheet *sheet,
                                     struct ica_error *err)
 {
     struct ica_buffer *out = &sheet->prompt;
     ica_buffer_init(out, MAX_PROMPT_BYTES);
-    enum ica_status status = ica_buffer_printf(
-        out, err,
-        "This contact sheet has %zu strips, each with its number at the left. A strip shows some "
-        "images of one group from a set of images.\n\n",
-        sheet->n + 1);
+    enum ica_status status = append_layout(work, sheet, out, err);
     status = status ? status : append_task(work, out, err);
     status = status ? status : append_names_in_use(work, out, err);
     return status ? status
@@ -309,6 +322,27 @@ static void list_open_clusters(struct work *work)
     }
 }
 
+static size_t groups_per_sheet(const struct ica_describe_request *request)
+{
+    return request->n_images == 1   ? ICA_SINGLES_PER_SHEET
+           : request->n_images == 3 ? ICA_TRIPLES_PER_SHEET
+                                    : GROUPS_PER_SHEET;
+}
+
+static struct work begin_work(const struct ica_describer *self,
+                              const struct ica_describe_request *request,
+                              const struct ica_monitor *monitor, struct ica_group_caption *out)
+{
+    const struct sheet_describer *describer = (const struct sheet_describer *)self;
+    size_t most = describer->options.n_images;
+    return (struct work){.describer = describer,
+                         .request = request,
+                         .monitor = monitor,
+                         .n_images =
+                             request->n_images ? ica_size_min(request->n_images, most) : most,
+                         .out = out};
+}
+
 static enum ica_status describe(struct ica_describer *self,
                                 const struct ica_describe_request *request,
                                 const struct ica_monitor *monitor, struct ica_group_caption *out,
@@ -320,7 +354,7 @@ static enum ica_status describe(struct ica_describer *self,
             err, ICA_EUNAVAILABLE,
             "The images are not available, so they cannot be sent to a captioning server.");
     }
-    struct work work = {.describer = describer, .request = request, .monitor = monitor, .out = out};
+    struct work work = begin_work(self, request, monitor, out);
     work.open = ica_array_new(request->clustering->n_clusters, sizeof *work.open);
     if (!work.open) {
         return ica_error_nomem(err, "the descriptions");
@@ -329,12 +363,76 @@ static enum ica_status describe(struct ica_describer *self,
     uint32_t side = describer->options.image_side;
     enum ica_status status = describer->model->open_chat(describer->model, &work.chat, err);
     if (!status) {
-        status = ask_round(&work, GROUPS_PER_SHEET, side, err);
+        status = ask_round(&work, groups_per_sheet(request), side, err);
         side = side < SMALL_CELL ? side : SMALL_CELL;
         status = status ? status : ask_round(&work, GROUPS_PER_SMALL_SHEET, side, err);
         work.chat->close(work.chat);
     }
     free(work.open);
+    return status;
+}
+
+/* ---- Suggesting ---- */
+
+static enum ica_status ask_for_criteria(struct work *work, struct sheet *sheet,
+                                        struct ica_vision_answer *answer, struct ica_error *err)
+{
+    const struct ica_vision_model *model = work->describer->model;
+    enum ica_status status = draw(work, sheet, work->describer->options.image_side, err);
+    status = status ? status : append_layout(work, sheet, &sheet->prompt, err);
+    status =
+        status
+            ? status
+            : ica_buffer_printf(
+                  &sheet->prompt, err,
+                  "Suggest up to three ways to sort this set that its owner would find useful, the "
+                  "best first. Each must be visible in the images, and divide them into a few "
+                  "groups. Write each in %s, as two to five words in lower case that could follow "
+                  "\"sort by\". Answer with nothing but a JSON object: the keys \"1\" to \"3\" "
+                  "have "
+                  "the ways, or \"\" if there are fewer, and the key \"4\" has the large digits "
+                  "that "
+                  "one strip shows instead of an image.",
+                  ica_language_name(work->request->language));
+    status = status ? status : model->open_chat(model, &work->chat, err);
+    if (!status) {
+        const struct ica_vision_question question = {ica_buffer_text(&sheet->prompt),
+                                                     &sheet->drawing.pixels, ICA_MAX_CRITERIA + 1};
+        const struct ica_monitor monitor = {.step = step, .context = work};
+        status = work->chat->ask(work->chat, &question, 1, &monitor, answer, err);
+        work->chat->close(work->chat);
+    }
+    return status;
+}
+
+static enum ica_status suggest(struct ica_describer *self,
+                               const struct ica_describe_request *request,
+                               const struct ica_monitor *monitor, struct ica_criteria *out,
+                               struct ica_error *err)
+{
+    struct ica_group_caption notes[ICA_SINGLES_PER_SHEET] = {0};
+    struct ica_vision_answer answer = {0};
+    struct work work = begin_work(self, request, monitor, notes);
+    struct sheet sheet = {.n = ica_size_min(request->clustering->n_clusters, ICA_SINGLES_PER_SHEET),
+                          .prompt.max_bytes = MAX_PROMPT_BYTES};
+    for (size_t i = 0; i < sheet.n; i++) {
+        sheet.clusters[i] = i;
+    }
+    enum ica_status status =
+        request->pictures ? ask_for_criteria(&work, &sheet, &answer, err) : ICA_OK;
+    bool is_believed = !status && strstr(answer.names[ICA_MAX_CRITERIA], CONTROL_TEXT);
+    for (size_t i = 0; i < ICA_MAX_CRITERIA && is_believed; i++) {
+        const char *words = answer.names[i];
+        bool is_new = strlen(words) < sizeof *out->items && ica_caption_is_name(words);
+        for (size_t k = 0; k < out->n; k++) {
+            is_new &= !ica_captions_are_same(out->items[k], words);
+        }
+        if (is_new) {
+            ica_text_store(out->items[out->n++], sizeof *out->items, words);
+        }
+    }
+    ica_pixels_clear(&sheet.drawing.pixels);
+    ica_buffer_clear(&sheet.prompt);
     return status;
 }
 
@@ -354,6 +452,7 @@ enum ica_status ica_sheet_describer_open(struct ica_describer **out, struct ica_
         .name = ICA_OPENAI_DESCRIBER,
         .compares_groups = true,
         .describe = describe,
+        .suggest = suggest,
         .destroy = destroy,
     };
     struct sheet_describer *describer = malloc(sizeof *describer);

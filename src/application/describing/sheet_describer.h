@@ -6,6 +6,11 @@
 #include "ports/describer.h"
 #include "ports/vision_model.h"
 
+/* So many clusters fit on one sheet, beside its control, if a request shows one image of each, or
+ * three. */
+#define ICA_SINGLES_PER_SHEET 47
+#define ICA_TRIPLES_PER_SHEET 29
+
 struct ica_sheet_options {
     /* What to say of each group, with {language} and {images}; "" for the usual. It is copied. */
     const char *prompt;

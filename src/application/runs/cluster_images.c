@@ -3,6 +3,7 @@
 #include "application/runs/cluster_images.h"
 
 #include "application/runs/run_steps.h"
+#include "application/sorting/own_words.h"
 
 enum ica_status ica_run_finish_groups(struct ica_run *run, struct ica_known_groups known,
                                       const struct ica_grouping_options *options,
@@ -26,4 +27,16 @@ enum ica_status ica_run_finish(struct ica_run *run, const struct ica_grouping_op
 {
     return ica_run_finish_groups(run, (struct ica_known_groups){.may_merge = true}, options, result,
                                  err);
+}
+
+enum ica_status ica_run_suggest(struct ica_run *run, const struct ica_grouping_options *options,
+                                struct ica_criteria *out, struct ica_error *err)
+{
+    struct ica_embedded_images images = {0};
+    struct ica_result result = {0};
+    enum ica_status status = ica_run_embed_images(run, options, &images, &result, err);
+    status = status ? status : ica_own_words_suggest(&images, out, err);
+    ica_embedded_images_clear(&images);
+    ica_result_clear(&result);
+    return status;
 }

@@ -29,4 +29,8 @@ enum ica_status ica_run_finish_groups(struct ica_run *run, struct ica_known_grou
                                       struct ica_result *result,
                                       struct ica_error *err) ICA_MUST_CHECK;
 
+/* Instead of grouping the images, only ask the describer for ways to sort them. Fails likewise. */
+enum ica_status ica_run_suggest(struct ica_run *run, const struct ica_grouping_options *options,
+                                struct ica_criteria *out, struct ica_error *err) ICA_MUST_CHECK;
+
 #endif

@@ -80,10 +80,15 @@ static const struct ica_option options[] = {
      .fallback = "auto", .choices = themes,
      .help = "list the groups under themes; `auto` does so for large, varied sets",
      .details = "With `off`, names have no say in which groups the strategy `auto` finds."},
-    {.name = "by", .type = ICA_OPTION_LIST, INTO(by), .max = ICA_MAX_OPTION_NAME - 1,
+    {.name = "by", .type = ICA_OPTION_LIST, INTO(by), .max = ICA_MAX_OWN_WORDS - 1,
      .group = "Model and descriptions", .argument = "ASPECT",
      .fallback = "subject", .choices = criteria,
-     .help = "what to group by; `subject,colour` nests one aspect in another"},
+     .help = "what to group by: `subject`, `colour`, `setting`, `activity`, `style`, `time-of-day` or "
+             "`person`; `subject,colour` nests one in another. With a captioning server, also any "
+             "words, such as `kind of damage`"},
+    {.name = "subject", .type = ICA_OPTION_LIST, INTO(subject), .max = ICA_MAX_NAME - 1,
+     .group = "Model and descriptions", .argument = "TEXT",
+     .help = "what all images show, as a plural such as `coffee leaves`; every name then fits it"},
     {.name = "into", .type = ICA_OPTION_LIST, INTO(into), .max = ICA_MAX_OPTION_LIST - 1,
      .group = "Model and descriptions", .argument = "NAMES",
      .help = "sort into your own groups, such as `receipts, pets, whiteboards`",
@@ -113,6 +118,16 @@ size_t ica_n_grouping_options(void)
 bool ica_grouping_has_categories(const struct ica_grouping_options *grouping)
 {
     return *grouping->into || (*grouping->by && strcmp(grouping->by, "subject") != 0);
+}
+
+bool ica_grouping_has_own_words(const struct ica_grouping_options *grouping)
+{
+    return !ica_option_list_has_only(grouping->by, criteria);
+}
+
+bool ica_grouping_is_by_person(const struct ica_grouping_options *grouping)
+{
+    return !ica_grouping_has_own_words(grouping) && strstr(grouping->by, ICA_BY_PERSON);
 }
 
 struct ica_grouping_options ica_grouping_options_default(void)

@@ -5,6 +5,7 @@
 
 #include "base/option.h"
 #include "domain/clustering/clustering_options.h"
+#include "domain/description/description.h"
 #include "domain/description/words/language.h"
 
 /* The values of the option `describer`, beside the names of the engine's describers: */
@@ -34,6 +35,8 @@ static inline size_t ica_effort_budget(enum ica_effort effort)
                                         : ICA_NORMAL_BUDGET;
 }
 
+#define ICA_MAX_OWN_WORDS 200 /* bytes with the final 0 */
+
 enum ica_themes { ICA_THEMES_AUTO, ICA_THEMES_ON, ICA_THEMES_OFF };
 
 /* Can be the first member of a larger options struct; the option table's offsets then apply to that
@@ -43,7 +46,8 @@ struct ica_grouping_options {
     const char *describer; /* an engine describer's name, or a special name above; borrowed */
     enum ica_effort effort;
     enum ica_themes themes;
-    char by[ICA_MAX_OPTION_NAME];   /* a list of aspects */
+    char by[ICA_MAX_OWN_WORDS];     /* a list of aspects, or the user's own words */
+    char subject[ICA_MAX_NAME];     /* what all images show, or "" */
     char into[ICA_MAX_OPTION_LIST]; /* a list of the user's own categories */
     const char *vocabulary;         /* a list of preferred names; borrowed, may be NULL */
     /* A collection's settings, if they have a vocabulary, which then counts instead; borrowed. */
@@ -64,6 +68,12 @@ size_t ica_n_grouping_options(void);
 
 /* Whether the groups are the user's own categories, or the values of an aspect such as colour. */
 bool ica_grouping_has_categories(const struct ica_grouping_options *grouping);
+
+/* Whether `by` is no list of aspects, so that a captioning server must choose the categories. */
+bool ica_grouping_has_own_words(const struct ica_grouping_options *grouping);
+
+/* Whether `person` is among the aspects. */
+bool ica_grouping_is_by_person(const struct ica_grouping_options *grouping);
 
 struct ica_grouping_options ica_grouping_options_default(void);
 

@@ -17,6 +17,7 @@ static enum ica_status ask(struct ica_embedded_images *images,
         .clustering = clustering,
         .language = images->options.language,
         .pictures = images->scores.pictures,
+        .subject = images->options.subject,
     };
     struct ica_error failure = {0};
     enum ica_status status =

@@ -8,6 +8,7 @@
 #include "application/describing/phrase_vectors.h"
 #include "application/runs/run_state.h"
 #include "application/runs/run_steps.h"
+#include "application/sorting/own_words.h"
 #include "base/memory.h"
 #include "base/text.h"
 #include "domain/description/distinct_texts.h"
@@ -61,7 +62,8 @@ static enum ica_status add_themes(struct ica_embedded_images *images, struct ica
     const struct ica_theme_label *labels = rows->theme_labels;
     enum ica_themes wanted = images->options.themes;
     if (!rows->scores || wanted == ICA_THEMES_OFF || ica_clustering_has_events(clustering) ||
-        (wanted == ICA_THEMES_AUTO && !needs_themes(clustering, labels))) {
+        (wanted == ICA_THEMES_AUTO &&
+         (*images->options.subject || !needs_themes(clustering, labels)))) {
         return ICA_OK;
     }
     const struct ica_run_scores *scores = &images->scores;
@@ -130,6 +132,23 @@ static enum ica_status complete_scores(struct ica_run_scores *scores, enum ica_d
                : ICA_OK;
 }
 
+/* The vocabulary may know the subject's noun, and then the details that suit it. */
+static enum ica_status read_subject(const struct ica_embedded_images *images,
+                                    struct ica_naming_input *input, struct ica_error *err)
+{
+    const struct ica_search_tables *tables = NULL;
+    if (!*images->options.subject) {
+        return ICA_OK;
+    }
+    enum ica_status status =
+        ica_vocabulary_get_search_tables(images->scores.engine->vocabulary, &tables, err);
+    if (!status) {
+        input->subject = ica_set_subject_read(input->scored.tree, &tables->terms,
+                                              images->options.subject, input->language);
+    }
+    return status;
+}
+
 static enum ica_status write_texts(struct ica_embedded_images *images,
                                    struct ica_describer_choice choice, struct ica_result *result,
                                    struct ica_error *err)
@@ -151,6 +170,7 @@ static enum ica_status write_texts(struct ica_embedded_images *images,
         input.scored.phrases =
             (struct ica_phrase_source){encoder.text ? embed_phrases : NULL, &encoder};
         status = status ? status : complete_scores(scores, choice.kind, &input, err);
+        status = status ? status : read_subject(images, &input, err);
     }
     (void)snprintf(result->describer, sizeof result->describer, "%s", choice.name);
     result->language = images->options.language;
@@ -277,6 +297,10 @@ enum ica_status ica_run_describe(const struct ica_run *run, struct ica_embedded_
     const struct ica_engine *engine = &run->context.engine;
     enum ica_status status = tag_images(engine, &images->features, result, err);
     status = status ? status : name_groups(run, images, origin, result, err);
+    /* A model that could not name the largest group is not asked for more. */
+    if (!status && !origin->known.of && images->captions && *images->captions[0].text) {
+        status = ica_own_words_suggest(images, &result->suggested_by, err);
+    }
     note_describing_time(run, &result->timings);
     result->siglip = ica_run_scores_coverage(&images->scores);
     if (!origin->known.of) {

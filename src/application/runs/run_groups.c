@@ -7,6 +7,7 @@
 #include "application/runs/run_state.h"
 #include "application/runs/run_steps.h"
 #include "application/sorting/learnt_classes.h"
+#include "application/sorting/own_words.h"
 #include "base/memory.h"
 #include "domain/album_folders.h"
 #include "domain/best_copy.h"
@@ -42,6 +43,9 @@ static enum ica_status find_groups(const struct ica_run *run, struct ica_embedde
     }
     if (run->classes) {
         return ica_learnt_classes_sort(run->classes, images, result, err);
+    }
+    if (ica_grouping_has_own_words(&images->options)) {
+        return ica_own_words_sort(images, origin, result, err);
     }
     if (ica_grouping_has_categories(&images->options)) {
         return ica_run_classify(images, origin, result, err);

@@ -8,6 +8,7 @@
 #include <strings.h>
 
 #include "application/models/model_set.h"
+#include "application/sorting/own_words.h"
 #include "base/text.h"
 #include "domain/dataset/class_list.h"
 #include "domain/search/parsed_query.h"
@@ -425,6 +426,9 @@ enum ica_status ica_category_names_read(struct ica_category_levels *out,
                                         struct ica_error *err)
 {
     struct reader reader = {.options = options, .only_checks = true};
+    if (ica_grouping_has_own_words(options)) {
+        return ica_own_words_check(engine, options, err);
+    }
     return ica_grouping_has_categories(options) ? read_levels(&reader, engine, out, err) : ICA_OK;
 }
 

@@ -60,6 +60,7 @@ static const struct verb verbs[] = {
     {"classifier", ica_collections_classifier_verb, MODELS | NO_LIST | CLASSES, 1, 1,
      "a collection"},
     {"groupings", ica_collections_groupings_verb, SNAPSHOT, 1, 1, "a collection"},
+    {"suggest", ica_collections_suggest_verb, MODELS | LOCAL | SNAPSHOT, 1, 1, "a collection"},
     {"compare", ica_collections_compare_verb, SNAPSHOT, 3, 3, "a collection and two groupings"},
     {"import", ica_collections_import_verb, LOCAL | SNAPSHOT, 1, SIZE_MAX,
      "a collection and lists of groups"},

@@ -1,8 +1,11 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Lists a collection's groupings (its alternative clusterings), and compares two of them. */
+/* Lists a collection's groupings (its alternative clusterings), suggests others, and compares two.
+ */
 
+#include "application/collections/derived/suggested_criteria.h"
 #include "cli/collections/collection_verbs.h"
 #include "cli/console.h"
+#include "cli/interrupt.h"
 #include "cli/listing.h"
 #include "domain/agreement/agreement.h"
 #include "support/json/domain_json.h"
@@ -26,6 +29,31 @@ enum ica_status ica_collections_groupings_verb(struct ica_collection_command *co
         ica_write_line(table, name, SIZE_MAX);
     }
     return ica_listing_finish(command->settings, table, rows, "groupings", "id,name,groups");
+}
+
+enum ica_status ica_collections_suggest_verb(struct ica_collection_command *command,
+                                             struct ica_error *err)
+{
+    struct ica_criteria criteria = {0};
+    enum ica_status status = ica_suggested_criteria_find(
+        &criteria, command->tools.collections, command->snapshot, &ica_interrupt_monitor, err);
+    if (status) {
+        return status;
+    }
+    if (criteria.n == 0) {
+        return ica_error_set(
+            err, ICA_EUNAVAILABLE,
+            *command->settings->openai_url
+                ? "The captioning server suggested nothing; --log-level info may say why."
+                : "Suggestions need a captioning server: give its address with --openai-url.");
+    }
+    struct ica_writer *table = ICA_OUTPUT(err);
+    json_t *rows = json_array();
+    for (size_t i = 0; i < criteria.n; i++) {
+        ica_json_add(&rows, json_pack("{s:o}", "by", ica_json_text(criteria.items[i])));
+        ica_write_line(table, criteria.items[i], SIZE_MAX);
+    }
+    return ica_listing_finish(command->settings, table, rows, "suggestions", "by");
 }
 
 /* ---- compare ---- */

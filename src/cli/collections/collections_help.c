@@ -26,7 +26,7 @@ const struct ica_command_info ica_collections_subcommands[] = {
                  "  image-cluster-ai collections add ~/Pictures --strategy events --language pt\n",
      .options = {{.name = "name", .help = "name of the collection; by default, the folder's name"},
                  {.name = "exclude"}, {.name = "faces"}, {.name = "read-text"},
-                 {.name = "by"}, {.name = "into"}, {.name = "vocabulary"},
+                 {.name = "by"}, {.name = "subject"}, {.name = "into"}, {.name = "vocabulary"},
                  {.name = "strategy", .help = "clustering algorithm; auto needs no tuning, and "
                                               "events groups by date and place"},
                  {.name = "clusters"}, {.name = "granularity"}, {.name = "language"},
@@ -329,7 +329,7 @@ const struct ica_command_info ica_collections_subcommands[] = {
                  "  # Use the groups as your classes, in a grouping named \"classes\"\n"
                  "  image-cluster-ai collections regroup shop --classes-from auto\n",
      .options = {{.name = "name", .help = "add a grouping with this name"}, {.name = "grouping"},
-                 {.name = "by"}, {.name = "into"}, {.name = "classes-from"}, {.name = "vocabulary"},
+                 {.name = "by"}, {.name = "subject"}, {.name = "into"}, {.name = "classes-from"}, {.name = "vocabulary"},
                  {.name = "strategy", .help = "clustering algorithm; auto needs no tuning, and "
                                               "events groups by date and place"},
                  {.name = "clusters"}, {.name = "granularity"}, {.name = "language"},
@@ -363,6 +363,13 @@ const struct ica_command_info ica_collections_subcommands[] = {
      .examples = "  image-cluster-ai collections groupings family\n",
      .options = {{.name = "format", .help = "output format: table, json or csv"},
                  {.name = "server"}}},
+
+    {.name = "suggest", .summary = "let a captioning server suggest other ways to group",
+     .usage = {"[OPTION]... COLLECTION"},
+     .text = "Sends one contact sheet to the server, and prints up to three values for --by.\n",
+     .examples = "  image-cluster-ai collections suggest parts --openai-url http://localhost:8080/v1\n",
+     .options = {{.name = "openai-url"},
+                 {.name = "format", .help = "output format: table, json or csv"}}},
 
     {.name = "compare", .summary = "compare two groupings",
      .usage = {"[OPTION]... COLLECTION GROUPING GROUPING"},

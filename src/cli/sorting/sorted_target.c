@@ -31,7 +31,7 @@ enum ica_status ica_sorted_target_open(struct ica_sorted_target *self,
 {
     const char *path = self->path = ica_folders_wanted(settings, NULL).path;
     bool has_own_rules = settings->grouping.clustering.strategy == ICA_STRATEGY_EVENTS ||
-                         strstr(settings->grouping.by, ICA_BY_PERSON);
+                         ica_grouping_is_by_person(&settings->grouping);
     if (!*path) {
         return ICA_OK;
     }

@@ -9,6 +9,7 @@
 #include "domain/description/colours/colour_shares.h"
 #include "domain/description/concepts/own_concepts.h"
 #include "domain/description/description.h"
+#include "domain/description/set_subject.h"
 #include "domain/description/words/phrases.h"
 #include "domain/features.h"
 #include "domain/themes/theme_labels.h"
@@ -47,6 +48,7 @@ struct ica_naming_input {
     /* The tree is required. Without scores, the features' classes are named, or else colours. */
     struct ica_scored_rows scored;
     const struct ica_group_caption *captions; /* a describer's, one per cluster; may be NULL */
+    struct ica_set_subject subject;           /* the user's */
     enum ica_language language;
 };
 

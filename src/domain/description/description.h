@@ -32,6 +32,14 @@ struct ica_group_caption {
     bool is_guess; /* from a small model, so it is English and must beat the vocabulary's names */
 };
 
+#define ICA_MAX_CRITERIA 3
+
+/* Ways to sort a set, each a value for the option `by`: "kind of damage". */
+struct ica_criteria {
+    char items[ICA_MAX_CRITERIA][ICA_MAX_NAME];
+    size_t n;
+};
+
 struct ica_description {
     char text[ICA_MAX_DESCRIPTION]; /* "black shoes", "other photos"; "" when not described */
     double score;                   /* support of the text in the cluster, [0, 1] */

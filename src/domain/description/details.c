@@ -175,7 +175,8 @@ static size_t propose_narrower_names(const struct ica_group_view *view,
     const struct ica_named_group *group = view->group;
     const struct ica_name *names = view->tree->names;
     uint16_t own = group->draft.name;
-    if (!view->has_namesakes || group->is_labelled || group->draft.n_details > 0) {
+    if (!view->has_namesakes || group->is_labelled || group->draft.n_details > 0 ||
+        group->draft.words) {
         return 0;
     }
     size_t n = 0;

@@ -107,8 +107,9 @@ static void put_name(struct writer *self, char text[ICA_MAX_DESCRIPTION], uint16
     const struct ica_name *name = index == ICA_NO_NAME ? NULL : &self->tree->names[index];
     self->noun = name ? &name->nouns[self->language] : &wording->picture;
     *self->words = '\0';
-    put(self->words,
-        ica_noun_text(self->noun, self->draft.is_single && !(name && name->is_plural)));
+    put(self->words, self->draft.words ? self->draft.words
+                                       : ica_noun_text(self->noun, self->draft.is_single &&
+                                                                       !(name && name->is_plural)));
     put(text, adds_and ? ica_wording_and(wording, self->words) : "");
     add_details(self, INNERMOST);
     add_details(self, INNER);
@@ -121,7 +122,7 @@ static void put_name(struct writer *self, char text[ICA_MAX_DESCRIPTION], uint16
     add_details(self, OUTER);
     add_details(self, OUTERMOST);
     put(text, self->words);
-    put(text, name ? name->phrases[self->language] : "");
+    put(text, name && !self->draft.words ? name->phrases[self->language] : "");
 }
 
 void ica_draft_write(const struct ica_name_tree *tree, enum ica_language language,

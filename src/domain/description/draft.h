@@ -19,6 +19,7 @@ struct ica_draft {
     uint16_t depicted; /* the name that a detail such as "_ of {many}" takes */
     bool is_single;
     bool is_blank;
+    const char *words; /* said in place of the name's noun, or NULL */
 };
 
 /* Words that do not fit into `size` bytes are cut off. */

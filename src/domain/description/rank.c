@@ -51,6 +51,11 @@ static bool takes_colour(const struct ica_name_tree *tree, const struct ica_name
            !has_colour_word(tree, name);
 }
 
+static bool is_broad(const struct ica_name *name)
+{
+    return name->level > ICA_CONCEPT_BASIC || name->size > MAX_SUBJECT_NAMES;
+}
+
 /* Without a name, the group is called after its pictures: "red pictures". */
 static void take_name(const struct ranker *self, size_t c, const struct ica_candidate *best)
 {
@@ -60,12 +65,13 @@ static void take_name(const struct ranker *self, size_t c, const struct ica_cand
     bool is_pair = best->second != ICA_NO_NAME;
     group->draft.name = best->name;
     group->draft.second = best->second;
-    group->draft.is_single = self->input->clustering->clusters[c].n_members == (is_pair ? 2 : 1);
+    group->draft.is_single =
+        !group->draft.words && self->input->clustering->clusters[c].n_members == (is_pair ? 2 : 1);
     group->draft.colour = takes_colour(self->tree, group) ? group->colour : ICA_NO_COLOUR;
     out->score = best->support;
     out->has_noun = name && !is_pair;
     out->noun = best->name;
-    out->is_broad = !name || name->level > ICA_CONCEPT_BASIC || name->size > MAX_SUBJECT_NAMES;
+    out->is_broad = !name || is_broad(name);
     ica_draft_write(self->tree, self->input->language, group->draft, out->text, sizeof out->text);
 }
 
@@ -125,6 +131,35 @@ static bool take_subjects(struct ranker *self, size_t c)
     return group->is_fixed;
 }
 
+/* The best true name from `first` on that is a kind of the set's subject, or else that subject. Of
+ * icons and the like, that name says what they depict. */
+static void take_fitting_name(const struct ranker *self, size_t c,
+                              const struct ica_candidate *first)
+{
+    const struct ica_set_subject *subject = &self->input->subject;
+    struct ica_named_group *group = &self->naming->groups[c];
+    for (const struct ica_candidate *one = first;
+         one < group->candidates + group->n_candidates && one->is_true && subject->has_kinds;
+         one++) {
+        if (one->name < self->tree->n_names && one->second == ICA_NO_NAME &&
+            one->name != subject->name &&
+            ica_name_implies(&self->tree->names[one->name], subject->name)) {
+            take_name(self, c, one);
+            return;
+        }
+    }
+    const struct ica_detail *depiction = ica_depiction_of(self->tree, subject->name);
+    if (depiction && first->is_true && first->name < self->tree->n_names &&
+        first->second == ICA_NO_NAME && !is_broad(&self->tree->names[first->name]) &&
+        !ica_depiction_of(self->tree, first->name)) {
+        group->draft.details[group->draft.n_details++] = depiction;
+        group->draft.depicted = first->name;
+    }
+    group->draft.words = subject->words;
+    take_name(self, c,
+              &(struct ica_candidate){.name = subject->name, .second = ICA_NO_NAME, .support = 1});
+}
+
 static void take_built_in_name(struct ranker *self, size_t c)
 {
     static const struct ica_candidate none = {.name = ICA_NO_NAME, .second = ICA_NO_NAME};
@@ -132,6 +167,10 @@ static void take_built_in_name(struct ranker *self, size_t c)
     const struct ica_candidate *best = group->candidates;
     while (best->phrase && best->is_true) {
         best++;
+    }
+    if (self->input->subject.words) {
+        take_fitting_name(self, c, best);
+        return;
     }
     if (best->is_true && best->proposer == ICA_PROPOSER_SORTING) {
         take_assigned_name(self, c, best->support);

@@ -3,6 +3,7 @@
 #include <stdlib.h>
 
 #include "application/collections/derived/folder_labels.h"
+#include "application/collections/derived/suggested_criteria.h"
 #include "base/memory.h"
 #include "domain/agreement/agreement.h"
 #include "http/collections/collection_request.h"
@@ -130,6 +131,24 @@ enum MHD_Result ica_http_labels_reply(struct ica_http_request *request)
     json_t *answer = status ? NULL : labels_json(&labels, examples, (size_t)wanted.limit);
     free(examples);
     ica_folder_labels_clear(&labels);
+    return ica_http_reply_outcome(request, answer, status, &error);
+}
+
+/* ---- GET /v1/collections/{id}/suggested-by --------------------------------------------------- */
+
+enum MHD_Result ica_http_suggested_by_reply(struct ica_http_request *request)
+{
+    struct ica_criteria criteria = {0};
+    struct ica_error error = {0};
+    const struct ica_snapshot *snapshot = ica_http_begin_snapshot(request, NULL, 0, NULL);
+    if (!snapshot) {
+        return ica_http_reply_problem(request);
+    }
+    const struct ica_monitor monitor = ica_http_client_monitor(request);
+    enum ica_status status = ica_suggested_criteria_find(
+        &criteria, request->service->config.collections, snapshot, &monitor, &error);
+    json_t *answer =
+        status ? NULL : json_pack("{s:o}", "suggested_by", ica_json_criteria(&criteria));
     return ica_http_reply_outcome(request, answer, status, &error);
 }
 

@@ -146,6 +146,8 @@ const struct ica_http_route ica_http_api_routes[] = {
      .allows_view = true},
     {"GET", "/v1/collections/{id}/issues", .reply = ica_http_issues_reply, .is_private = true,
      .allows_view = true},
+    {"GET", "/v1/collections/{id}/suggested-by", .reply = ica_http_suggested_by_reply,
+     .pool = ICA_POOL_LONG, .is_private = true},
     {"GET", "/v1/collections/{id}/outliers", .reply = ica_http_outliers_reply,
      .pool = ICA_POOL_LONG, .is_private = true, .allows_view = true},
     {"GET", "/v1/collections/{id}/labels", .reply = ica_http_labels_reply, .pool = ICA_POOL_LONG,

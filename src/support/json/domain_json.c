@@ -41,6 +41,15 @@ json_t *ica_json_merits(unsigned because)
     return names;
 }
 
+json_t *ica_json_criteria(const struct ica_criteria *criteria)
+{
+    json_t *list = json_array();
+    for (size_t i = 0; i < criteria->n; i++) {
+        ica_json_add(&list, ica_json_text(criteria->items[i]));
+    }
+    return list;
+}
+
 json_t *ica_json_themes(const struct ica_theme_list *themes)
 {
     json_t *list = json_array();

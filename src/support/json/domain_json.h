@@ -34,6 +34,9 @@ json_t *ica_json_merits(unsigned because);
 /* [{"description", "n_images", "groups"}, ...] */
 json_t *ica_json_themes(const struct ica_theme_list *themes);
 
+/* A list of texts. */
+json_t *ica_json_criteria(const struct ica_criteria *criteria);
+
 /* ---- A collection's image ---- */
 
 /* An object of the fields that have a JSON name in ica_image_fields; NULL when memory is short. */

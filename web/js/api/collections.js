@@ -551,6 +551,9 @@ export const duplicates = (id, how) => ask(pathOf(id, "duplicates"), how);
 /** @type {(id: string, how?: How) => Promise<Review>} */
 export const cleanUpReview = (id, how) => ask(pathOf(id, "clean-up", "review"), how);
 
+/** @type {(id: string, how?: How) => Promise<{suggested_by: string[]}>} */
+export const suggestedBy = (id, how) => ask(pathOf(id, "suggested-by"), how);
+
 /** @type {(id: string, how?: How) => Promise<CleanUp>} */
 export const cleanUp = (id, how) => ask(pathOf(id, "clean-up"), how);
 

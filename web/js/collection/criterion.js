@@ -33,10 +33,18 @@ export function criterionSettings(criterion) {
  * @type {(settings: Settings, wanted: Settings) => Settings}
  */
 export const withCriterion = (settings, wanted) =>
-  ({ ...(!wanted.classes_from && { strategy: "auto" }), ...pick(settings, ["language", "describer", "effort", "vocabulary"]), ...wanted });
+  ({ ...(!wanted.classes_from && { strategy: "auto" }), ...pick(settings, ["language", "describer", "effort", "vocabulary", "subject"]), ...wanted });
 
-/** "Colour", "Subject and colour" or "My groups". @param {Settings} settings */
+const ASPECTS = ["subject", "colour", "setting", "activity", "style", "time-of-day", "person"];
+
+/** Whether a captioning server has chosen the categories, by the user's words. @param {Settings} settings */
+export const isByOwnWords = ({ by }) => itemsOf(by).some((item) => !ASPECTS.includes(item));
+
+/** "Colour", "Subject and colour", "kind of damage" or "My groups". @param {Settings} settings */
 export function criterionName(settings) {
+  if (isByOwnWords(settings)) {
+    return settings.by;
+  }
   const [first, ...others] = itemsOf(settings.by || "subject").map((aspect) => t(`groupBy.aspect.${aspect}`));
   return isOwn(settings) ? t("mine.title") : settings.strategy === "events" ? t("byEvent.title")
     : new Intl.ListFormat(language).format([first, ...others.map((name) => name.toLowerCase())]);
@@ -45,7 +53,11 @@ export function criterionName(settings) {
 /** @type {string[]} values of `by`, once the server has answered */
 export let aspects = [];
 
-/** @param {{options?: {by?: {"x-choices": string[]}}}} info from GET /v1/info */
+/** Whether the server has a captioning server, which takes any words for `by`. */
+export let takesOwnWords = false;
+
+/** @param {{options?: {by?: {"x-choices": string[]}}, describers?: string[]}} info from GET /v1/info */
 export function learnAspects(info) {
   aspects = info.options?.by?.["x-choices"] ?? [];
+  takesOwnWords = info.describers?.includes("openai") ?? false;
 }

@@ -494,6 +494,11 @@ export class KeptContents extends EventTarget {
     return api.labels(this.id, { limit: 1 }).catch(() => ({ labels: 0, has_splits: false }));
   }
 
+  /** Other ways to sort the photos, from the captioning server. */
+  async suggestedBy() {
+    return (await api.suggestedBy(this.id)).suggested_by;
+  }
+
   /** Load missing image details. @param {string[]} ids */
   async loadImages(ids) {
     const unknown = ids.filter((id) => !this.images.get(id).record);

@@ -108,7 +108,7 @@ export class ClusterOptions {
 
 /** @param {object} schema of the option, as GET /v1/info has it */
 function makeField(id, name, schema, fallback = schema.default) {
-  const control = schema.enum ? makeSelect(name, schema.enum, fallback) : makeNumber(schema);
+  const control = schema.enum ? makeSelect(name, schema.enum, fallback) : schema.type === "string" ? makeText() : makeNumber(schema);
   Object.assign(control, { id, name });
   const node = element("div", { className: "field" },
     element("label", { htmlFor: control.id, "data-t": wordsOf(name, "label") }), control);
@@ -123,6 +123,10 @@ function makeSelect(name, values, fallback) {
   const control = element("select", { className: "select" }, ...options);
   control.value = fallback;
   return control;
+}
+
+function makeText() {
+  return element("input", { className: "input", type: "text", maxLength: 60, autocapitalize: "off" });
 }
 
 function makeNumber({ type, minimum, maximum }) {

@@ -1,11 +1,12 @@
 // The switch above the groups: Subject, Trips, People, Mine and More. A one-off result has it as one menu.
 
-import { aspects, criterionName, criterionOf, isOwn } from "../collection/criterion.js";
+import { aspects, criterionName, criterionOf, isOwn, takesOwnWords } from "../collection/criterion.js";
 import { t } from "../i18n.js";
 import { button, element } from "./element.js";
 import { icon } from "./icons.js";
 import { menuOf, radioItem } from "./menu.js";
 import { askMyGroups } from "./my-groups.js";
+import { askOwnWords } from "./own-words.js";
 import { problemLine } from "./sheet.js";
 
 /**
@@ -16,6 +17,7 @@ import { problemLine } from "./sheet.js";
  * @property {Settings} [mine] the user's own
  * @property {boolean} canAdd
  * @property {(wanted: Settings) => Promise<void>} choose rejects if the server refuses
+ * @property {() => Promise<string[]>} suggest values for `by`, from the captioning server
  * @property {import("./my-groups.js").Starts} starts
  * @property {string|false} [people] the address of the people, if this user may see them
  * @typedef {{text: string, isOn: boolean, act: () => unknown}} Entry
@@ -34,6 +36,7 @@ export function groupingsOf(collection, then = () => {}) {
     mine: mine?.settings,
     canAdd: !isReadOnly,
     choose: (wanted) => collection.showBy(wanted).then(() => void then()),
+    suggest: () => collection.suggestedBy(),
     starts: { found: found?.settings, keepsConfirmed: true, hasFolders: async () => (await collection.folderLabels()).labels > 1,
       start: (how) => collection.startMine(how).then(() => void then()) },
     people: (role === "owner" || hasPeople) && `#${address}/people`,
@@ -86,12 +89,13 @@ export class GroupBy {
 
   /** The aspects, and whatever else exists, such as earlier groups of the user's own. */
   get #more() {
-    const { existing, mine = {} } = this.#groupings;
+    const { existing, mine = {}, canAdd } = this.#groupings;
     const offered = [...aspects, ...(aspects.includes("colour") ? ["subject,colour"] : [])].map((by) => ({ by }));
     const others = new Map([...offered, ...existing].map((one) => [criterionOf(one), /** @type {Settings} */ (one)]));
     [{}, { strategy: "events" }, mine].forEach((one) => others.delete(criterionOf(/** @type {Settings} */ (one))));
     let number = 0;
-    return [...others.values()].flatMap((one) => this.#entryOf(one, isOwn(one) ? t("mine.earlier", { number: ++number }) : undefined));
+    return [...[...others.values()].flatMap((one) => this.#entryOf(one, isOwn(one) ? t("mine.earlier", { number: ++number }) : undefined)),
+      ...(canAdd && takesOwnWords ? [{ text: t("groupBy.words.entry"), isOn: false, act: () => askOwnWords(this.#groupings) }] : [])];
   }
 
   /** @param {Settings} wanted */

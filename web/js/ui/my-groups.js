@@ -1,6 +1,6 @@
 // "My groups": the dialog that starts them, and the line above the wall that offers or explains them.
 
-import { criterionName, isOwn } from "../collection/criterion.js";
+import { criterionName, isByOwnWords, isOwn } from "../collection/criterion.js";
 import { isOtherTheme } from "../collection/themes.js";
 import { t } from "../i18n.js";
 import { button, element } from "./element.js";
@@ -66,7 +66,7 @@ export function askMyGroups(starts, { from = starts.found ? "found" : "names", n
 const quoted = (name) => (/[,;|"]/.test(name) ? `"${name.replaceAll('"', '""')}"` : name);
 
 /** The names as the page shows them, so that renamed groups live on. A result keeps its renames by itself. */
-const namesOf = (/** @type {any} */ { address, clusters }, /** @type {{into?: string}} */ { into }) => (!address ? into
+const namesOf = (/** @type {any} */ { address, clusters }, /** @type {{into?: string}} */ { into }) => (!address && into ? into
   : clusters.flatMap((/** @type {{title: string}} */ { title: name }) => (isOtherTheme({ name }) ? [] : quoted(name))).join(", "));
 
 /** The line above the wall. It is empty until the user corrects a found group, or has groups of their own. */
@@ -81,6 +81,9 @@ export class MyGroupsLine {
     this.#isOffer = !mine && Boolean(starts.found) && !collection.byEvent && !collection.byCategory;
     if (this.#isOffer) {
       this.node.append(t("mine.offer"), button("button small", t("mine.take"), () => starts.start({ from: "found" }).catch(reportFailure)));
+    } else if (isByOwnWords(shown)) {
+      this.node.append(t("groupBy.words.proposed"),
+        button("button quiet small", t("groupBy.words.edit"), () => askMyGroups(starts, { from: "names", names: namesOf(collection, shown) })));
     } else if (isOwn(shown)) {
       this.node.append(t(collection.canReview ? "mine.follow" : "mine.byNames"),
         collection.canReview ? element("a", { className: "button small primary", href: `#${collection.address}/review` }, t("mine.review")) : "",

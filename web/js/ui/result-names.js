@@ -1,7 +1,7 @@
 // The names of a one-off result after it is shown: the better ones that follow its preview, and new
 // ones for edited groups.
 
-import { describerOf } from "../api/describe.js";
+import { describerOf, suggestedBy } from "../api/describe.js";
 import { keepNamed } from "../collection/namer.js";
 import { t } from "../i18n.js";
 import { WorkBar } from "./collection/work-bar.js";
@@ -11,6 +11,9 @@ export class ResultNames {
   #life = new AbortController();
   #work = new WorkBar();
   #collection;
+  #askForWays;
+  /** @type {Promise<string[]>|undefined} */
+  #ways;
 
   /**
    * @param {import("../collection/collection.js").Collection} collection
@@ -20,10 +23,16 @@ export class ResultNames {
   constructor(collection, images, options) {
     const { signal } = this.#life;
     this.#collection = collection;
+    this.#askForWays = () => suggestedBy(/** @type {any} */ (collection.answer), images, options);
     const isDefault = !options.describer && options.effort !== "quick";
     this.#work.node.classList.add("naming");
     keepNamed(collection, describerOf(images, options, signal), signal);
     document.addEventListener("siglip", () => isDefault && collection.expireDescriptions(), { signal });
+  }
+
+  /** Other ways to sort the result. They are asked for once. */
+  suggestedBy() {
+    return this.#ways ??= this.#askForWays();
   }
 
   /** The progress indicator for the final names. */

@@ -92,6 +92,9 @@ static enum ica_status write_json(const struct ica_result *result,
     member(&writer, "recall", ica_json_real(result->clustering.neighbours.recall), ",");
     member(&writer, "duplicate_threshold", ica_json_real(result->duplicate_threshold), ",");
     member(&writer, "reason", json_string(result->reason), ",");
+    if (result->suggested_by.n > 0) {
+        member(&writer, "suggested_by", ica_json_criteria(&result->suggested_by), ",");
+    }
     member(&writer, "describer", json_string(result->describer), ",");
     member(&writer, "language", json_string(ica_language_code(result->language)), ",");
     if (result->siglip.n_seen + result->siglip.n_skipped > 0) {

@@ -6,6 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "application/collections/grouping_settings.h"
 #include "application/collections/learning/class_study.h"
 #include "application/collections/lookups.h"
 #include "application/collections/optimistic_change.h"
@@ -101,7 +102,8 @@ enum ica_status ica_classes_sort(struct ica_class_sorting *self, struct ica_erro
                                            : ica_classes_draft_new_images(self, &study.memory, err);
     out->is_due = false;
     out->answers_stamp = ica_classes_answers_stamp(snapshot->decisions, out);
-    if (!from && out->answers_stamp && out->n_drafts == 0) {
+    bool learns = out->answers_stamp || ica_grouping_settings_have_own_words(out->settings);
+    if (!from && learns && out->n_drafts == 0) {
         keep_draft(out, &study.memory);
     }
     if (!status && (from || out->n_drafts > 0)) {

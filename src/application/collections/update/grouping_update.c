@@ -425,8 +425,11 @@ static enum ica_status group_all(struct update *update, struct ica_error *err)
                                 update->next_group, err);
     }
     if (!status) {
-        status = ica_collection_run_open(&run, update->collections, update->snapshot, NULL, 0, true,
-                                         update->monitor, err);
+        status = ica_grouping_has_own_words(&options)
+                     ? ica_collection_run_open_visible(&run, update->collections, update->snapshot,
+                                                       SIZE_MAX, update->monitor, err)
+                     : ica_collection_run_open(&run, update->collections, update->snapshot, NULL, 0,
+                                               true, update->monitor, err);
     }
     if (!status && options.effort != ICA_EFFORT_QUICK) {
         status = ica_collection_run_add_siglip(&run, update->collections, err);
@@ -497,7 +500,10 @@ static enum ica_status sort_into_categories(struct update *update, struct ica_er
         return ica_classes_have_new_answers(update->snapshot, &update->out) ? revise(update, err)
                                                                             : ICA_OK;
     }
-    if (ica_grouping_classes_from(update->out.settings)) {
+    /* The server is asked once. Later images are sorted like those that it has sorted. */
+    bool was_asked = !is_due && update->out.n_drafts > 0 &&
+                     ica_grouping_settings_have_own_words(update->out.settings);
+    if (ica_grouping_classes_from(update->out.settings) || was_asked) {
         if (update->n_reviewed > 0) {
             update->out.categories.n_reviewed = (uint32_t)update->n_reviewed;
         }
