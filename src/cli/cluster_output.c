@@ -8,9 +8,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "application/describing/group_sheets.h"
 #include "application/media/gallery_pictures.h"
-#include "application/runs/run_pictures.h"
+#include "application/runs/result_sheets.h"
 #include "base/memory.h"
 #include "cli/console.h"
 #include "cli/copies/copy_target.h"
@@ -102,29 +101,24 @@ bool ica_output_has_files(const struct ica_settings *settings)
     return *ica_folders_wanted(settings, NULL).path || ica_output_thumbnail_side(settings, 0) > 0;
 }
 
-static enum ica_status write_sheets(const struct ica_output *output,
-                                    const struct ica_result *result,
-                                    const struct ica_engine *engine, struct ica_file_source *files,
-                                    const struct ica_monitor *monitor, struct ica_error *err)
+enum ica_status ica_output_write_sheets(const struct ica_output *output,
+                                        const struct ica_result *result,
+                                        const struct ica_engine *engine,
+                                        struct ica_file_source *files,
+                                        const struct ica_monitor *monitor, struct ica_error *err)
 {
     const char *path = output->settings->gallery;
     struct ica_scratch memory = {0};
     struct ica_strays strays;
-    struct ica_run_pictures pictures;
-    struct ica_pixels sheets = {0};
-    struct ica_buffer jpeg = {.max_bytes = MAX_REPORT_BYTES};
+    struct ica_buffer jpeg = {.max_bytes = ICA_MAX_SHEETS_BYTES};
     enum ica_status status = ICA_OK;
     if (output->settings->skip_screenshots) {
         status = ica_strays_find(&strays, result, output->stored, &memory, err);
         result = &strays.rest;
     }
-    ica_run_pictures_init(&pictures, engine, files, result, false);
-    status =
-        status ? status : ica_result_draw_sheets(result, &pictures.base, monitor, &sheets, err);
-    status = status ? status : engine->encoder->encode(&sheets, &jpeg, err);
+    status = status ? status : ica_result_write_sheets(result, engine, files, monitor, &jpeg, err);
     status = status ? status : ica_output_file_write(path, "jpeg", jpeg.data, jpeg.size, err);
     ica_buffer_clear(&jpeg);
-    ica_pixels_clear(&sheets);
     ica_scratch_clear(&memory);
     return status ? ica_error_prefix(err, status, "--gallery %.200s: ", path) : ICA_OK;
 }
@@ -139,7 +133,7 @@ enum ica_status ica_output_draw(const struct ica_output *output, struct ica_resu
                                             .n = output->gallery ? result->n_images : 0};
     enum ica_status status =
         output->gallery && ica_output_has_sheets(output->settings)
-            ? write_sheets(output, result, engine, files, &progress->monitor, err)
+            ? ica_output_write_sheets(output, result, engine, files, &progress->monitor, err)
             : ica_gallery_pictures_make(&pictures, &progress->monitor, err);
     ica_progress_erase(progress);
     return status;

@@ -43,6 +43,12 @@ bool ica_output_has_files(const struct ica_settings *settings);
 /* Whether --gallery names a JPEG file, which gets contact sheets. */
 bool ica_output_has_sheets(const struct ica_settings *settings);
 
+/* Write them to that file. Of `output`, this needs only `settings` and `stored`. */
+enum ica_status
+ica_output_write_sheets(const struct ica_output *output, const struct ica_result *result,
+                        const struct ica_engine *engine, struct ica_file_source *files,
+                        const struct ica_monitor *monitor, struct ica_error *err) ICA_MUST_CHECK;
+
 /* With --gallery, write the contact sheets, or replace the result's thumbnails with larger pictures
  * for the viewer. The files are decoded again for that, because a larger first decoding would
  * change the embeddings. */

@@ -23,12 +23,21 @@ static enum ica_status find_shown(struct ica_shown_images *shown,
     int32_t *label_of = ica_array_new(snapshot->images->n, sizeof *label_of);
     shown->numbers = ica_array_new(snapshot->images->n, sizeof *shown->numbers);
     shown->labels = ica_array_new(snapshot->images->n, sizeof *shown->labels);
-    if (!label_of || !shown->numbers || !shown->labels) {
+    bool *is_wanted = ica_array_new(snapshot->images->n, sizeof *is_wanted);
+    if (!label_of || !is_wanted || !shown->numbers || !shown->labels) {
         free(label_of);
+        free(is_wanted);
         return ica_error_nomem(err, "the groups");
     }
     for (size_t i = 0; i < snapshot->images->n; i++) {
         label_of[i] = ICA_NOISE;
+        is_wanted[i] = !result_options->only;
+    }
+    for (size_t i = 0; i < result_options->n_only; i++) {
+        size_t found = ica_snapshot_find_image(snapshot, result_options->only[i]);
+        if (found != SIZE_MAX) {
+            is_wanted[found] = true;
+        }
     }
     for (size_t g = 0; g < groups->n_groups; g++) {
         for (size_t m = 0; m < groups->items[g].n_members; m++) {
@@ -38,7 +47,7 @@ static enum ica_status find_shown(struct ica_shown_images *shown,
     for (size_t i = 0; i < snapshot->images->n; i++) {
         bool is_hidden = snapshot->images->items[i].is_hidden && !result_options->with_hidden;
         bool is_aside = snapshot->marks[i].is_aside && !result_options->with_aside;
-        if (snapshot->images->items[i].is_embedded && !is_hidden && !is_aside &&
+        if (is_wanted[i] && snapshot->images->items[i].is_embedded && !is_hidden && !is_aside &&
             !ica_collection_excludes(collections, &snapshot->collection,
                                      snapshot->images->items[i].path)) {
             if (shown->sets) {
@@ -49,6 +58,7 @@ static enum ica_status find_shown(struct ica_shown_images *shown,
         }
     }
     free(label_of);
+    free(is_wanted);
     return ICA_OK;
 }
 

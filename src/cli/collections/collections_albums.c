@@ -3,14 +3,17 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "application/collections/collection_images.h"
 #include "application/collections/naming/group_names.h"
 #include "base/memory.h"
 #include "base/text.h"
+#include "cli/cluster_output.h"
 #include "cli/collections/collection_verbs.h"
 #include "cli/collections/export_check.h"
 #include "cli/collections/photo_gallery.h"
 #include "cli/console.h"
 #include "cli/folders.h"
+#include "cli/interrupt.h"
 #include "cli/listing.h"
 #include "domain/clustering/index_sort.h"
 #include "domain/events/photo_dates.h"
@@ -91,6 +94,35 @@ static enum ica_status regroup(const void *context, struct ica_collection_result
     return ICA_OK;
 }
 
+/* The album's images under the numbers of their groups. */
+static enum ica_status write_sheets(const struct view *view, struct ica_error *err)
+{
+    const struct ica_collection_command *command = view->command;
+    const struct ica_result_options options = {.grouping = command->grouping,
+                                               .finds_duplicates = true,
+                                               .trusts_stamps = true,
+                                               .with_aside = true,
+                                               .only = view->album->images,
+                                               .n_only = view->album->n,
+                                               .monitor = &ica_interrupt_monitor};
+    struct ica_collection_result made = {0};
+    enum ica_status status = view->album->n == 0
+                                 ? ica_error_set(err, ICA_ENOTFOUND, "The album is empty.")
+                                 : ica_collection_result_make(&made, command->tools.collections,
+                                                              command->snapshot, &options, err);
+    if (!status) {
+        const struct ica_output output = {.settings = command->settings, .stored = made.images};
+        struct ica_original_files files;
+        ica_original_files_open_indexed(&files, command->tools.collections,
+                                        &command->snapshot->collection, made.images);
+        status = ica_output_write_sheets(&output, &made.result, files.config->engine, &files.base,
+                                         options.monitor, err);
+        ica_original_files_close(&files);
+    }
+    ica_collection_result_clear(&made);
+    return status;
+}
+
 static enum ica_status show(const struct view *view, struct ica_number_list *images,
                             struct ica_error *err)
 {
@@ -103,7 +135,9 @@ static enum ica_status show(const struct view *view, struct ica_number_list *ima
     if (!status && *ica_folders_wanted(view->command->settings, NULL).path) {
         status = ica_collection_fill_folders(view->command, true, regroup, view->album, err);
     }
-    if (!status && *view->command->settings->gallery) {
+    if (!status && ica_output_has_sheets(view->command->settings)) {
+        status = write_sheets(view, err);
+    } else if (!status && *view->command->settings->gallery) {
         const struct ica_gallery_contents contents = {.title = view->album->name,
                                                       .with_aside = true,
                                                       .regroup = regroup,
