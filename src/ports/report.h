@@ -25,7 +25,8 @@ struct ica_report_options {
     size_t folder_length;
     /* The gallery lists these paths, each of which ends with a zero byte. May be NULL. */
     const struct ica_buffer *videos;
-    size_t n_left_out; /* images of the result that are in none of its clusters */
+    const struct ica_buffer *sheets; /* a JPEG for the member `sheets` of JSON; may be NULL */
+    size_t n_left_out;               /* images of the result that are in none of its clusters */
 };
 
 struct ica_shown_photo {

@@ -340,7 +340,8 @@ class Generated(TestCase):
         options["describer"]["enum"] = info["describers"]
         options["effort"]["enum"].remove("best")  # needs SigLIP, which this server lacks
         del options["by"], options["into"]  # depend on the vocabulary and the strategy
-        del options["group_sizes"]  # must add up to the number of files, which no schema can say
+        del options["group_sizes"], options["ungrouped"]  # must add up to the number of files, which no schema can say
+        del options["sheets"]  # must precede the files
         for name in ("ClusterForm", "ClusterImagesForm"):
             schemas[name]["properties"]["files"]["maxItems"] = self.MAX_IMAGES
         path = os.path.join(folder, "openapi.json")

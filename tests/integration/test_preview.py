@@ -67,7 +67,7 @@ class Preview(unittest.TestCase):
 
     def test_sizes_are_taken_only_if_they_fit(self) -> None:
         draw = random.Random(32)
-        texts = ["1,1", "2", "", ",", "2,", "0,2", "1, 1", "-1,3", "3", "9" * 30, ",".join("1" * 101)]
+        texts = ["1,1", "2", "", ",", "2,", "0,2", "1, 1", "-1,3", "3", "9" * 30, ",".join("1" * 801)]
         texts += ["".join(draw.choices("0112,,-x", k=draw.randint(1, 4))) for _ in range(60)]
         files = [(name, support.test_image("colour.png")) for name in ("a.png", "b.png")]
         for text in texts:

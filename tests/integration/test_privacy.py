@@ -331,6 +331,8 @@ class Viewer(Served):
                 continue
             answer = self.server.request("GET", url)
             self.assertLess(answer.status, 500, url)
+            if route.endswith("/sheets"):  # a picture, which the test compares
+                continue
             if re.search(rb'secret|"1999-|Lisbon', answer.body) or (answer.status == 200 and (
                     re.search("{image}|{group}|content", route) or integers(answer.json) & set(self.hidden))):
                 found[route.removeprefix("/v1/collections/{id}")] = url, answer.body[:300]
@@ -342,8 +344,12 @@ class Viewer(Served):
         self.assertEqual({"/images", "/search", "/images/{image}/original", "/images/{image}/text", "/groups/{group}", "/files",
                           "/files/content", "/timeline", "/decisions", "/labels"} - set(self.leaks("read")), set())
         self.assertEqual([self.server.status("GET", url) for url in (by_place, similar)], [200, 200])
+        sheets = self.fetch("/sheets")
+        self.assertNotEqual(self.fetch("/sheets?hidden=true"), sheets)
 
         self.assertEqual(self.leaks("view"), {})
+        self.assertEqual(self.fetch("/sheets?hidden=true"), self.fetch("/sheets"))
+        self.assertEqual(self.server.send_json("POST", self.url + "/sheets?hidden=true", {"images": list(self.hidden)}).status, 404)
         self.assertEqual([self.server.status("GET", url) for url in (by_place, similar)], [400, 404])
         visible = set(self.numbers().values())
         hits = self.server.send_json("POST", self.url + "/search?hidden=true", {"vector": self.server.embed(photo("red", 0))})

@@ -137,6 +137,9 @@ enum MHD_Result ica_http_files_reply(struct ica_http_request *request);
 enum MHD_Result ica_http_outdated_reply(struct ica_http_request *request);
 enum MHD_Result ica_http_related_file_reply(struct ica_http_request *request);
 
+/* sheet_routes.c */
+enum MHD_Result ica_http_sheets_reply(struct ica_http_request *request);
+
 /* classifier_routes.c */
 enum MHD_Result ica_http_classifier_reply(struct ica_http_request *request);
 enum MHD_Result ica_http_classify_reply(struct ica_http_request *request);

@@ -31,7 +31,12 @@ static const struct ica_option fields[] = {
     {.name = "group-sizes", .type = ICA_OPTION_TEXT, INTO(groups),
      .help = "describe the given groups instead of clustering: `3,2` means that the first three "
              "images form one group and the next two another",
-     .details = "Up to 100 sizes, which must add up to the number of images."},
+     .details = "Up to 800 sizes, which with `ungrouped` must add up to the number of images."},
+    {.name = "ungrouped", .type = ICA_OPTION_NUMBER, INTO(n_ungrouped), .max = ICA_MAX_IMAGES,
+     .help = "how many images follow those of `group_sizes`, and are in no group"},
+    {.name = "sheets", .type = ICA_OPTION_FLAG, INTO(wants_sheets),
+     .help = "add contact sheets of the groups to the response, as `sheets`",
+     .details = "It must precede the first file, because the files have to be kept for it."},
     {.name = "preview", .type = ICA_OPTION_FLAG, INTO(wants_preview),
      .help = "in an event stream, send the groups with provisional names as a `preview` event "
              "before a slower describer starts"},
@@ -210,7 +215,7 @@ static bool is_repeated(const struct ica_option *field, struct ica_http_options 
         i++;
     }
     bool repeated = options->given >> i & 1;
-    options->given |= 1U << i;
+    options->given |= UINT64_C(1) << i;
     return repeated;
 }
 

@@ -12,7 +12,7 @@
 #include "http/uploads/header_value.h"
 
 #define ICA_MAX_HTTP_OPTION_BYTES ICA_MAX_OPTION_LIST
-#define ICA_MAX_GIVEN_GROUPS      100
+#define ICA_MAX_GIVEN_GROUPS      800 /* as many as contact sheets hold */
 
 /* The field `group_sizes`: "3,2" puts the first three files in one group, the next two in another.
  */
@@ -26,9 +26,11 @@ struct ica_http_options {
     struct ica_grouping_options grouping; /* must be first, for the option offsets */
     struct ica_embedder *embedder;        /* the requested model; NULL: the engine's default */
     struct ica_group_sizes groups;
+    uint64_t n_ungrouped; /* the last files, which follow those of `groups` */
     bool wants_preview;
+    bool wants_sheets;
     enum ica_thumbnails thumbnails;
-    unsigned given; /* bit i: field i was sent */
+    uint64_t given; /* bit i: field i was sent */
 };
 
 /* Set the defaults: the server's settings, and no thumbnails. Borrows the describer's name. */

@@ -8,6 +8,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 
+#include "application/runs/result_sheets.h"
 #include "base/memory.h"
 #include "base/writer.h"
 #include "domain/stages.h"
@@ -168,12 +169,14 @@ static void trace_stages(struct ica_tracer *tracer, const struct ica_timings *ti
 }
 
 static enum ica_status write_answer(struct ica_http_upload *upload, const struct ica_result *result,
-                                    struct ica_buffer *answer, struct ica_error *err)
+                                    const struct ica_buffer *sheets, struct ica_buffer *answer,
+                                    struct ica_error *err)
 {
     const struct ica_report_options report = {
         .name_is_text = upload->options.grouping.name_is_text,
         .hierarchy = upload->form.has_options,
         .thumbnails = true,
+        .sheets = sheets,
     };
     enum ica_status status = upload->service->json->write(result, &report, answer, err);
     if (status != ICA_ETOOLARGE) {
@@ -191,7 +194,7 @@ static enum ica_status show_preview(void *context, const struct ica_result *resu
 {
     struct ica_http_upload *upload = context;
     struct ica_buffer json = {.max_bytes = ICA_MAX_HTTP_ANSWER_BYTES};
-    enum ica_status status = write_answer(upload, result, &json, err);
+    enum ica_status status = write_answer(upload, result, NULL, &json, err);
     status = status ? status : upload->preview.take(upload->preview.context, &json, err);
     ica_buffer_clear(&json);
     return status;
@@ -209,11 +212,13 @@ static enum ica_status describe_given_groups(struct ica_http_upload *upload,
 {
     const struct ica_group_sizes *groups = &upload->options.groups;
     size_t n_files = ica_run_counts(upload->run).received;
-    if (groups->n_files != n_files) {
+    size_t n_given = groups->n_files + (size_t)upload->options.n_ungrouped;
+    if (n_given != n_files) {
         (void)snprintf(upload->field, sizeof upload->field, "group_sizes");
-        return ica_error_set(err, ICA_EINVALID,
-                             "The field \"group_sizes\" adds up to %zu, but %zu images were sent.",
-                             groups->n_files, n_files);
+        return ica_error_set(
+            err, ICA_EINVALID,
+            "The fields \"group_sizes\" and \"ungrouped\" add up to %zu, but %zu images were sent.",
+            n_given, n_files);
     }
     int32_t *of_files = ica_array_new(n_files, sizeof *of_files);
     size_t file = 0;
@@ -221,6 +226,9 @@ static enum ica_status describe_given_groups(struct ica_http_upload *upload,
         for (size_t i = 0; i < groups->sizes[g]; i++) {
             of_files[file++] = (int32_t)g;
         }
+    }
+    while (of_files && file < n_files) {
+        of_files[file++] = ICA_NOISE;
     }
     enum ica_status status =
         of_files ? ica_run_finish_groups(upload->run,
@@ -231,29 +239,83 @@ static enum ica_status describe_given_groups(struct ica_http_upload *upload,
     return status;
 }
 
+/* Make `result` list the given groups in their order, numbered by it. It then borrows from
+ * `memory`, and is good for sheets only. */
+static enum ica_status keep_given_order(const struct ica_group_sizes *groups,
+                                        struct ica_result *result, struct ica_scratch *memory,
+                                        struct ica_error *err)
+{
+    struct ica_clustering *clustering = &result->clustering;
+    struct ica_cluster *clusters =
+        ica_scratch_array(memory, clustering->n_clusters, sizeof *clusters);
+    result->group_ids =
+        ica_scratch_array(memory, clustering->n_clusters, sizeof *result->group_ids);
+    if (!clusters || !result->group_ids) {
+        return ica_error_nomem(err, "the groups");
+    }
+    size_t n = 0;
+    size_t group = 0;
+    size_t end = groups->sizes[0];
+    for (size_t row = 0; row < result->n_images; row++) { /* rows are in the order of the files */
+        while (group < groups->n && result->images[row].source >= end) {
+            end += ++group < groups->n ? groups->sizes[group] : 0;
+        }
+        const struct ica_cluster *cluster =
+            &clustering->clusters[clustering->memberships[row].cluster];
+        if (cluster->members[0] == row) {
+            result->group_ids[n] = (int64_t)group;
+            clusters[n++] = *cluster;
+        }
+    }
+    clustering->clusters = clusters;
+    return ICA_OK;
+}
+
+static enum ica_status draw_sheets(struct ica_http_upload *upload, struct ica_result result,
+                                   struct ica_buffer *jpeg, struct ica_error *err)
+{
+    struct ica_file_source *files = ica_file_spool_files(&upload->kept);
+    if (!files || upload->kept.failure.status) {
+        return ica_error_set(err, ICA_EIO, "The server could not keep the images for the sheets.");
+    }
+    struct ica_scratch memory = {0};
+    enum ica_status status = upload->options.groups.n > 0
+                                 ? keep_given_order(&upload->options.groups, &result, &memory, err)
+                                 : ICA_OK;
+    status = status ? status
+                    : ica_result_write_sheets(&result, &upload->service->engine, files,
+                                              &upload->monitor, jpeg, err);
+    ica_scratch_clear(&memory);
+    return status;
+}
+
 static enum ica_status group(struct ica_http_upload *upload, struct ica_buffer *answer,
                              struct ica_error *err)
 {
     struct ica_grouping_options grouping = upload->options.grouping;
-    grouping.clustering.hierarchy = upload->form.has_options && !upload->options.groups.n;
-    grouping.given = upload->options.given;
+    bool has_groups = upload->options.groups.n > 0 || upload->options.n_ungrouped > 0;
+    grouping.clustering.hierarchy = upload->form.has_options && !has_groups;
+    grouping.given = (unsigned)upload->options.given; /* the grouping options come first */
+    struct ica_buffer sheets = {.max_bytes = ICA_MAX_SHEETS_BYTES};
     struct ica_result result = {0};
     ica_run_set_classes(upload->run, upload->classes);
     ica_run_limit_thumbnails(upload->run, upload->options.thumbnails);
     if (upload->options.wants_preview && upload->preview.take) {
         ica_run_set_preview(upload->run, (struct ica_run_preview){show_preview, upload});
     }
-    enum ica_status status = upload->options.groups.n
-                                 ? describe_given_groups(upload, &grouping, &result, err)
-                                 : ica_run_finish(upload->run, &grouping, &result, err);
+    enum ica_status status = has_groups ? describe_given_groups(upload, &grouping, &result, err)
+                                        : ica_run_finish(upload->run, &grouping, &result, err);
     if (status == ICA_ETOOLARGE && upload->first_refused) {
         upload->limit = upload->service->config.max_file_bytes;
     }
     if (!status) {
         ica_http_metrics_count_result(upload->service->metrics, &result);
         trace_stages(upload->service->config.tracer, &result.timings);
-        status = write_answer(upload, &result, answer, err);
+        status = upload->options.wants_sheets ? draw_sheets(upload, result, &sheets, err) : ICA_OK;
     }
+    status = status ? status
+                    : write_answer(upload, &result, sheets.size > 0 ? &sheets : NULL, answer, err);
+    ica_buffer_clear(&sheets);
     ica_result_clear(&result);
     if (upload->has_place) {
         ica_http_semaphore_release(&upload->service->shared->semaphore);

@@ -52,7 +52,8 @@ static enum ica_status begin_option(struct ica_http_upload *upload,
                                     const struct ica_multipart_part *part, struct ica_error *err)
 {
     bool is_allowed = !upload->classes || ica_slice_is(part->field, "language") ||
-                      ica_slice_is(part->field, "thumbnails");
+                      ica_slice_is(part->field, "thumbnails") ||
+                      ica_slice_is(part->field, "sheets");
     upload->option = is_allowed ? ica_http_field_find(part->field) : NULL;
     if (upload->option) {
         upload->part = ICA_HTTP_PART_OPTION;
@@ -68,8 +69,8 @@ static enum ica_status begin_option(struct ica_http_upload *upload,
     free(name);
     return is_allowed ? ica_http_field_unknown(upload->field, err)
                       : ica_error_set(err, ICA_EINVALID,
-                                      "Classifying takes the fields files, url, language and "
-                                      "thumbnails, but not \"%s\".",
+                                      "Classifying takes the fields files, url, language, "
+                                      "sheets and thumbnails, but not \"%s\".",
                                       upload->field);
 }
 
@@ -166,6 +167,11 @@ static enum ica_status end_option(struct ica_http_upload *upload, struct ica_err
     enum ica_status status =
         ica_http_field_set(upload->option, value, &upload->service->engine, &upload->options, err);
     free(value);
+    if (!status && upload->option->offset == offsetof(struct ica_http_options, wants_sheets) &&
+        upload->options.wants_sheets && ica_run_counts(upload->run).received > 0) {
+        status =
+            ica_error_set(err, ICA_EINVALID, "The field \"sheets\" must precede the first file.");
+    }
     if (!status && upload->options.embedder) {
         status = ica_run_set_embedder(upload->run, upload->options.embedder, err);
     }
@@ -184,7 +190,8 @@ static void spool_file(struct ica_http_upload *upload)
     struct ica_error error = {0};
     const struct ica_buffer *file = &upload->file;
     bool may_be_heif = file->size >= 8 && memcmp(file->data + 4, "ftyp", 4) == 0;
-    bool is_kept = !upload->refusal.status && (upload->keeps_all_files || may_be_heif);
+    bool is_kept = !upload->refusal.status &&
+                   (upload->keeps_all_files || upload->options.wants_sheets || may_be_heif);
     if (ica_file_spool_add(&upload->kept, file->data, is_kept ? file->size : 0, &error)) {
         ica_log(ICA_LOG_WARNING, "http", "%s", error.text);
     }

@@ -4,6 +4,7 @@
 #include "adapters/reports/json/json_report.h"
 
 #include "adapters/reports/json/json_values.h"
+#include "base/base64.h"
 #include "support/json/domain_json.h"
 #include "support/json/json_building.h"
 
@@ -102,6 +103,12 @@ static enum ica_status write_json(const struct ica_result *result,
                json_pack("{s:I, s:I}", "seen", (json_int_t)result->siglip.n_seen, "skipped",
                          (json_int_t)result->siglip.n_skipped),
                ",");
+    }
+    if (options->sheets) {
+        ica_write_text(writer.out, "\"sheets\":\"");
+        ICA_WRITE_WITH(writer.out, ica_base64_append_url(out, "image/jpeg", options->sheets->data,
+                                                         options->sheets->size, err));
+        ica_write_text(writer.out, "\",");
     }
     member(&writer, "timings", ica_json_timings(&result->timings), "}\n");
     ica_contents_clear(&writer.source.contents);
