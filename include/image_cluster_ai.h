@@ -53,7 +53,8 @@ struct icai_engine;
 
 int icai_engine_open(struct icai_engine **out, const char *const options[], struct icai_error *err);
 
-/* After its runs, and after the last icai_result_write of their results. Accepts NULL. */
+/* After its runs, and after the last icai_result_write or icai_result_sheets of their results.
+ * Accepts NULL. */
 void icai_engine_close(struct icai_engine *engine);
 
 enum icai_purpose {
@@ -216,6 +217,11 @@ const void *icai_result_thumbnail(const struct icai_result *result, size_t i, si
  * be released with icai_free(); a 0 follows its `*size` bytes. */
 int icai_result_write(const struct icai_result *result, const char *format, char **text,
                       size_t *size, struct icai_error *err);
+
+/* Draw the contact sheets of `--gallery FILE.jpg`. Images that were added by path are read again;
+ * the others need ICAI_CLUSTER_AND_SHOW. `*jpeg` is to be released with icai_free(). */
+int icai_result_sheets(const struct icai_result *result, char **jpeg, size_t *size,
+                       struct icai_error *err);
 
 void icai_free(char *text);
 

@@ -48,6 +48,12 @@ class ServedResult(Result):
             raise Error(f"A result from a server can only be written as json, not as {kind}.")
         return json.dumps(self.document, ensure_ascii=False)
 
+    def sheets(self) -> bytes:
+        """The server keeps no images, so cluster() must have asked for them."""
+        if "sheets" not in self.document:
+            raise InvalidInputError("A result from a server has contact sheets only after cluster(..., sheets=True).")
+        return base64.b64decode(self.document["sheets"].partition(",")[2])
+
     def _thumbnail(self, number: int) -> bytes:
         return base64.b64decode(self.document["images"][number].get("thumbnail", "").partition(",")[2])
 

@@ -5,6 +5,7 @@ import copy
 import html
 import json
 import os
+import tempfile
 from collections.abc import Mapping
 from pathlib import Path
 from typing import Any
@@ -28,6 +29,7 @@ from .curation import (
 )
 from .errors import NOT_FOUND, Error
 from .options import Option, as_texts
+from .output_file import write_output
 from .people import Person, people_of
 from .result import Group, Place, Quality, Theme, groups_of, places_of, quality_of
 from .searching import Hits, hits_of
@@ -115,6 +117,16 @@ class Collection(Curation, Albums, Classes):
 
     def classifier(self) -> bytes:
         return self._run("classifier").encode()
+
+    def save_sheets(self, path: str | os.PathLike[str]) -> None:
+        """Write contact sheets of the groups to a new JPEG file."""
+        write_output(path, "jpeg", self._sheets)
+
+    def _sheets(self) -> bytes:
+        with tempfile.TemporaryDirectory() as folder:
+            file = Path(folder, "sheets.jpg")
+            self._run("show", gallery=file)
+            return file.read_bytes()
 
     def search(self, query: str | None = None, *, limit: int = 20, **options: Option) -> Hits:
         """Search by text, or by the path of one of the collection's images; best match first. Options are `threshold`,

@@ -78,6 +78,7 @@ _DECLARATIONS = {
     "icai_result_write": (c_int, c_void_p, c_char_p, _OUT, POINTER(c_size_t)),
     "icai_output_check": (c_int, c_char_p, c_char_p, _TEXTS, c_size_t),
     "icai_free": (None, c_void_p),
+    "icai_result_sheets": (c_int, c_void_p, _OUT, POINTER(c_size_t)),
     "icai_result_close": (None, c_void_p),
 }
 

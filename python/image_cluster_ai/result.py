@@ -20,7 +20,7 @@ from .output_file import write_output
 from .vectors import pointer
 from .wall import Tile, draw_wall
 
-_FORMATS = {".html": "html", ".csv": "csv", ".json": "json", ".ndjson": "ndjson"}
+_FORMATS = {".html": "html", ".csv": "csv", ".json": "json", ".ndjson": "ndjson", ".jpg": "jpeg", ".jpeg": "jpeg"}
 _COVER_IMAGES = 4
 _UNGROUPED_SHOWN = 60
 _OTHER_PHOTOS = "Other photos"
@@ -119,19 +119,26 @@ class Result:
 
     def write(self, kind: str) -> str:
         """The result in a format of the command line: json, ndjson, csv, csv-excel, html, coco or fiftyone."""
-        text, size = ctypes.c_void_p(), ctypes.c_size_t()
-        native.call("icai_result_write", self._result, kind.encode(), ctypes.byref(text), ctypes.byref(size))
+        return self._make("icai_result_write", kind.encode()).decode()
+
+    def sheets(self) -> bytes:
+        """Contact sheets of the groups, as a JPEG. Images that were not given by path need `thumbnails=True`."""
+        return self._make("icai_result_sheets")
+
+    def _make(self, function: str, *arguments: bytes) -> bytes:
+        content, size = ctypes.c_void_p(), ctypes.c_size_t()
+        native.call(function, self._result, *arguments, ctypes.byref(content), ctypes.byref(size))
         try:
-            return ctypes.string_at(text, size.value).decode()
+            return ctypes.string_at(content, size.value)
         finally:
-            native.library.icai_free(text)
+            native.library.icai_free(content)
 
     def save(self, path: str | os.PathLike[str], kind: str | None = None) -> None:
-        """Write the result to a file. By default, the extension selects the format. Refuses to replace an image, a video,
-        a store or an input of the run."""
+        """Write the result to a file. By default, the extension selects the format; ".jpg" gets sheets(). Refuses to
+        replace an image, a video, a store or an input of the run."""
         suffix = os.path.splitext(path)[1].lower()
         chosen = kind or _FORMATS.get(suffix, suffix)
-        write_output(path, chosen, lambda: self.write(chosen).encode(), self._inputs)
+        write_output(path, chosen, self.sheets if chosen == "jpeg" else lambda: self.write(chosen).encode(), self._inputs)
 
     @cached_property
     def document(self) -> dict[str, Any]:

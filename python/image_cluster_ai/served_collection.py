@@ -2,6 +2,7 @@
 """Collections on a running server."""
 
 import copy
+import os
 import re
 import time
 import warnings
@@ -29,6 +30,7 @@ from .curation import (
 from .errors import NOT_FOUND, ChangedError, Error, InvalidInputError, make_error
 from .images import Image
 from .options import Option, as_one_value
+from .output_file import write_output
 from .people import Person, people_of
 from .result import Group, Place, Quality, Theme, places_of, quality_of
 from .searching import Hits, hits_of
@@ -195,6 +197,10 @@ class Collection(Curation, Albums, Classes):
 
     def classifier(self) -> bytes:
         return self._client.download(f"{self._path}/classifier", grouping=self._grouping)
+
+    def save_sheets(self, path: str | os.PathLike[str]) -> None:
+        """Write contact sheets of the groups to a new JPEG file."""
+        write_output(path, "jpeg", lambda: self._client.download(f"{self._path}/sheets", grouping=self._grouping))
 
     def relocate(self, folder: str) -> None:
         """Set the folder's new path on the server, and update the collection."""

@@ -59,6 +59,7 @@ struct icai_run {
     struct ica_capi_settings settings;
     struct ica_capi_monitor monitor;
     struct ica_engine engine;
+    const struct icai_engine *owner;
     struct ica_feed feed; /* supplies the images given by path */
     struct ica_like like;
     struct ica_run *run;
@@ -68,6 +69,12 @@ struct icai_run {
 
 struct icai_result {
     struct ica_result base;
+    /* For sheets. The first files were given by path, and can be read again. */
+    const struct ica_engine *engine; /* NULL for a result of vectors */
+    char **paths;                    /* owned, as is each; relative ones start at `folder` */
+    size_t n_paths;
+    char *folder; /* owned: the working folder of the run; NULL if it had none */
+    size_t max_file_bytes;
 };
 
 #endif

@@ -3,6 +3,9 @@
 #include <math.h>
 #include <stdlib.h>
 
+#include "application/media/media_file.h"
+#include "application/runs/result_sheets.h"
+#include "base/file_io.h"
 #include "capi/capi.h"
 #include "cli/output_file.h"
 #include "program/reports.h"
@@ -63,6 +66,67 @@ int icai_result_write(const struct icai_result *result, const char *format, char
     return ica_capi_finish(status, &reason, err);
 }
 
+/* The files of a result, or the thumbnails of those that were not given by path. */
+struct result_files {
+    struct ica_file_source base;
+    const struct icai_result *result;
+};
+
+static int compare_source(const void *file, const void *image)
+{
+    size_t wanted = *(const size_t *)file;
+    size_t source = ((const struct ica_result_image *)image)->source;
+    return (wanted > source) - (wanted < source);
+}
+
+static enum ica_status read_file(struct ica_file_source *self, size_t file,
+                                 struct ica_media_file *out, struct ica_error *err)
+{
+    const struct icai_result *result = ((const struct result_files *)self)->result;
+    if (file >= result->n_paths) {
+        const struct ica_result_image *image = bsearch(
+            &file, result->base.images, result->base.n_images, sizeof *image, compare_source);
+        return ica_buffer_append(&out->content, image->thumbnail.data, image->thumbnail.size, err);
+    }
+    const char *given = result->paths[file];
+    char *joined = *given != '/' && result->folder ? ica_file_path(result->folder, given) : NULL;
+    const char *path = joined ? joined : given;
+    out->turn = ica_media_turn(result->engine, NULL, path);
+    enum ica_status status = ica_media_read(path, out, err);
+    free(joined);
+    return status;
+}
+
+static bool has_pictures(const struct icai_result *result)
+{
+    bool has_all = result->engine != NULL;
+    for (size_t i = 0; i < result->base.n_images && has_all; i++) {
+        const struct ica_result_image *image = &result->base.images[i];
+        has_all = image->source < result->n_paths || image->thumbnail.size > 0;
+    }
+    return has_all;
+}
+
+int icai_result_sheets(const struct icai_result *result, char **jpeg, size_t *size,
+                       struct icai_error *err)
+{
+    struct result_files files = {{read_file, result->max_file_bytes}, result};
+    struct ica_error reason = {0};
+    struct ica_buffer out = {.max_bytes = ICA_MAX_SHEETS_BYTES};
+    enum ica_status status = has_pictures(result)
+                                 ? ica_result_write_sheets(&result->base, result->engine,
+                                                           &files.base, NULL, &out, &reason)
+                                 : ica_error_set(&reason, ICA_EINVALID,
+                                                 "Contact sheets need images that were given by "
+                                                 "path, or else a run with thumbnails.");
+    if (status) {
+        ica_buffer_clear(&out);
+    }
+    *jpeg = (char *)out.data;
+    *size = out.size;
+    return ica_capi_finish(status, &reason, err);
+}
+
 void icai_free(char *text)
 {
     free(text);
@@ -81,6 +145,11 @@ void icai_result_close(struct icai_result *result)
 {
     if (result) {
         ica_result_clear(&result->base);
+        while (result->n_paths > 0) {
+            free(result->paths[--result->n_paths]);
+        }
+        free(result->paths);
+        free(result->folder);
         free(result);
     }
 }

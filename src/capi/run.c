@@ -2,10 +2,13 @@
 /* The C API's runs. A run collects images, then embeds, clusters or describes them. */
 #include <math.h>
 #include <stdlib.h>
+#include <unistd.h>
 
 #include "adapters/metadata/group_list/group_list.h"
 #include "adapters/metadata/takeout/takeout_json.h"
 #include "adapters/metadata/xmp/xmp_sidecar.h"
+#include "base/memory.h"
+#include "base/text.h"
 #include "capi/capi.h"
 #include "cli/cluster_run.h"
 #include "exports/sidecars.h"
@@ -28,6 +31,7 @@ static enum ica_status choose_model(struct icai_run *run, struct icai_engine *en
 {
     const char *name = run->settings.base.model;
     run->engine = engine->ports;
+    run->owner = engine;
     return *name ? ica_program_find_model(&engine->program, name, &run->engine.embedder, err)
                  : ICA_OK;
 }
@@ -184,6 +188,21 @@ int icai_run_embed(struct icai_run *run, float vectors[], size_t *n_failed, stru
     return ica_capi_finish(status, status ? &reason : &rows.first_failure, err);
 }
 
+static enum ica_status remember_files(const struct icai_run *run, struct icai_result *result,
+                                      struct ica_error *err)
+{
+    result->engine = &run->owner->ports;
+    result->max_file_bytes = run->files.max_file_bytes;
+    result->folder = getcwd(NULL, 0);
+    result->paths = ica_array_new(run->feed.n_names, sizeof *result->paths);
+    bool has_memory = result->paths != NULL;
+    for (size_t i = 0; i < run->feed.n_names && has_memory; i++) {
+        result->paths[result->n_paths++] = ica_text_copy(run->feed.names[i]);
+        has_memory = result->paths[i] != NULL;
+    }
+    return has_memory ? ICA_OK : ica_error_nomem(err, "the list of files");
+}
+
 /* Clusters the images if `groups` is NULL; otherwise describes the given groups. */
 static int finish(struct icai_run *run, const int32_t groups[], size_t n_groups,
                   struct icai_result **out, struct icai_error *err)
@@ -213,6 +232,7 @@ static int finish(struct icai_run *run, const int32_t groups[], size_t n_groups,
     }
     if (!status) {
         ica_feed_give_skipped(&run->feed, &result->base);
+        status = remember_files(run, result, &reason);
     }
     if (status) {
         icai_result_close(result);
