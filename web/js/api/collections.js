@@ -105,11 +105,12 @@ function parseResponse(text, etag) {
 
 /**
  * @param {string} path
- * @param {How & {method?: string, revision?: Revision, body?: object, key?: string}} [how]
- *   `body` is sent as JSON unless it is a form; a request that is repeated with the same `key` takes effect once
+ * @param {How & {method?: string, revision?: Revision, body?: object, key?: string, isFile?: boolean}} [how]
+ *   `body` is sent as JSON unless it is a form; a request that is repeated with the same `key` takes effect once;
+ *   with `isFile`, the answer is a Blob
  * @returns {Promise<any>}
  */
-export async function ask(path, { method = "GET", revision, body, key, signal } = {}) {
+export async function ask(path, { method = "GET", revision, body, key, signal, isFile } = {}) {
   const isForm = body instanceof FormData; // The browser sets a form's content type.
   const headers = {
     ...(revision && { "if-match": revision }),
@@ -119,6 +120,9 @@ export async function ask(path, { method = "GET", revision, body, key, signal } 
   try {
     const response = await fetch(path, { method, headers, signal, cache: "no-cache",
       body: isForm ? body : body && JSON.stringify(body) });
+    if (response.ok && isFile) {
+      return await response.blob();
+    }
     const text = await response.text();
     if (!response.ok) {
       throw problem(text, response.status, response.headers.get("retry-after"));
@@ -589,6 +593,13 @@ export const datasetUrl = (id, which) => withQuery(pathOf(id, "dataset"), which)
 
 /** @type {(id: string, which: DatasetQuery, how?: How) => Promise<Sample[]>} */
 export const samples = async (id, which, how) => (await ask(datasetUrl(id, which), how)).images;
+
+/**
+ * Contact sheets of these images, as a JPEG.
+ * @type {(id: string, images: number[], which: {grouping: number, hidden: boolean}, how?: How) => Promise<Blob>}
+ */
+export const sheets = (id, images, which, how) =>
+  ask(withQuery(pathOf(id, "sheets"), which), { ...how, method: "POST", body: { images }, isFile: true });
 
 /**
  * @typedef {{kind: "image"|"video"|"related", name: string, target: string, url: string, image: number|null,

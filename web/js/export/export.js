@@ -11,6 +11,7 @@ import { canSaveAs, download, removeIfEmpty, saveAs, writeParts } from "./downlo
 import { baseName, fileName, FileNames, titleAsName } from "./folder-names.js";
 import { CSV_NAME, folderNames, GROUP_FOLDER } from "./folders.js";
 import { galleryFiles } from "./gallery.js";
+import { exportSheets } from "./sheets.js";
 import { zipParts } from "./zip.js";
 
 // A large Blob is made of pieces, one at a time, so that no step takes long.
@@ -22,6 +23,7 @@ const BYTE_ORDER_MARK = "\uFEFF"; // without it, Excel shows accents as other le
  * @typedef {object} ExportOptions
  * @property {(state: {done: number, total: number}) => void} [onProgress] bytes or images
  * @property {string[]} [only] the images to export, if not all
+ * @property {import("./contents.js").Section[]} [sections] the images to export, also if they are all
  * @property {string[]} [groups] keys of the groups whose videos go along with `only`
  * @property {{image: number, target: string}[]} [samples] an archive has these images at
  *   these paths instead of the groups
@@ -222,6 +224,7 @@ const KINDS = {
   zip: { extension: "zip", parts: exportZipParts },
   folder: { extension: "zip", parts: galleryZipParts, isGallery: true },
   gallery: { extension: "html", make: exportGallery, isGallery: true },
+  sheets: { extension: "jpg", make: exportSheets, readsFiles: true },
   csv: { extension: "csv", make: exportCsv },
   json: { extension: "json", make: exportJson },
   classifier: { extension: "classifier.json", make: (collection) => collection.classifier() },
@@ -258,8 +261,8 @@ function suggestedName(kind, title) {
  * @param {import("./contents.js").Request} request @param {string[]} promised @param {AbortSignal} [signal]
  */
 async function settle(request, collection, images, promised, signal) {
-  const { parts, isGallery } = KINDS[request.kind];
-  if (parts || isGallery) {
+  const { parts, isGallery, readsFiles } = KINDS[request.kind];
+  if (parts || isGallery || readsFiles) {
     await collection.updateFor?.(promised, { signal });
   }
   if (!isGallery) {

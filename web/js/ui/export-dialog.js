@@ -161,7 +161,7 @@ class ExportDialog {
     const { isWhole } = this.#scope;
     const gallery = this.#all.length > MANY ? "folder" : "gallery";
     const main = MAIN_KINDS.map((kind) => (kind === "gallery" ? gallery : kind));
-    const more = [gallery === "gallery" ? "folder" : "gallery", "json", ...(isWhole && canReview ? ["classifier"] : []),
+    const more = [gallery === "gallery" ? "folder" : "gallery", "sheets", "json", ...(isWhole && canReview ? ["classifier"] : []),
       ...(isWhole && address && !byEvent ? DATASET_KINDS : [])];
     const onchange = () => {
       this.#photos.open ||= GALLERY_KINDS.includes(this.#kind);
