@@ -1044,6 +1044,8 @@ export interface components {
             url?: string[];
             /** @description The language of "Other photos" and of places. */
             language?: string;
+            /** @description Add contact sheets to the response. It must precede the first file. */
+            sheets?: boolean;
             /**
              * @description Which images get a `thumbnail`.
              * @enum {string}
@@ -1360,8 +1362,18 @@ export interface components {
              * @example efficientnet-lite2@1
              */
             model?: string;
-            /** @description Describe the given groups instead of clustering: `3,2` means that the first three images form one group and the next two another. Up to 100 sizes, which must add up to the number of images. */
+            /** @description Describe the given groups instead of clustering: `3,2` means that the first three images form one group and the next two another. Up to 800 sizes, which with `ungrouped` must add up to the number of images. */
             group_sizes?: string;
+            /**
+             * @description How many images follow those of `group_sizes`, and are in no group.
+             * @default 0
+             */
+            ungrouped?: number;
+            /**
+             * @description Add contact sheets of the groups to the response, as `sheets`. It must precede the first file, because the files have to be kept for it.
+             * @default false
+             */
+            sheets?: boolean;
             /**
              * @description In an event stream, send the groups with provisional names as a `preview` event before a slower describer starts.
              * @default false
@@ -1440,6 +1452,8 @@ export interface components {
                 /** @description The images that the effort `auto` left out for speed, which makes the groups less accurate: those beyond 640 in a request without progress events, or all with the describers `concepts` and `none`. The effort `best` skips none. */
                 skipped: number;
             };
+            /** @description Contact sheets as a `data:` URL, if the field `sheets` asked for them. A row's number is its index in `clusters`, or in `group_sizes` if that was given. */
+            sheets?: string;
             timings: components["schemas"]["Timings"];
         };
         /** @description A heading over related clusters. */
@@ -2596,6 +2610,18 @@ export interface components {
             /** @description Give the two branches of this class instead; the second is the one to split off. A class of under two images has none. */
             group?: number;
         };
+        SheetsQuery: {
+            /**
+             * @description Which grouping; 0 is the first.
+             * @default 0
+             */
+            grouping?: number;
+            /**
+             * @description Include hidden images.
+             * @default false
+             */
+            hidden?: boolean;
+        };
         ClassifierQuery: {
             /**
              * @description Which grouping; 0 is the newest with `classes_from`, or else the first.
@@ -2807,6 +2833,7 @@ export type ExportFileQuery = components['schemas']['ExportFileQuery'];
 export type DatasetQuery = components['schemas']['DatasetQuery'];
 export type ReviewQuery = components['schemas']['ReviewQuery'];
 export type ReviewPartsQuery = components['schemas']['ReviewPartsQuery'];
+export type SheetsQuery = components['schemas']['SheetsQuery'];
 export type ClassifierQuery = components['schemas']['ClassifierQuery'];
 export type CompareGroupingsQuery = components['schemas']['CompareGroupingsQuery'];
 export type TimelineQuery = components['schemas']['TimelineQuery'];
