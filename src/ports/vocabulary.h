@@ -4,6 +4,7 @@
 #define ICA_PORTS_VOCABULARY_H
 
 #include "base/error.h"
+#include "base/scratch.h"
 #include "domain/description/words/name_tree.h"
 #include "domain/search/search_tables.h"
 
@@ -24,6 +25,12 @@ struct ica_vocabulary_source_ops {
      * it, and only SigLIP can tell them apart. They come last, so other indices stay the same. */
     enum ica_status (*get_name_tree)(struct ica_vocabulary_source *self, bool is_specific,
                                      const struct ica_name_tree **out, struct ica_error *err);
+
+    /* Set the `n` texts of a tree's `value_embeddings`, for other models to embed. They live in
+     * `memory`. Fails like `get`. */
+    enum ica_status (*read_aspect_prompts)(struct ica_vocabulary_source *self,
+                                           struct ica_scratch *memory, const char *prompts[],
+                                           size_t n, struct ica_error *err);
 
     /* Releases everything, `self` included. */
     void (*destroy)(struct ica_vocabulary_source *self);

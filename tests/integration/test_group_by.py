@@ -10,6 +10,7 @@ import tempfile
 import unittest
 
 import server as support
+import tiny_checkpoint
 
 OTHER = "Other photos"
 FILES = sorted(str(path) for path in pathlib.Path(support.SAMPLES).glob("*.jpg"))
@@ -181,11 +182,49 @@ class GroupBy(unittest.TestCase):
                                (["--by", "colour,colour"], "two different aspects"),
                                (["--by", "colour,style", "--into", "mugs"], "two different aspects"),
                                (["--by", "colour", "--clusters", "3"], "cannot be used with"),
-                               (["--by", "colour", *support.SMALL_MODEL], "need the default model")):
+                               (["--by", "colour", *support.SMALL_MODEL], "or one with a text encoder")):
             with self.subTest(message):
                 done = run(*flags)
                 self.assertEqual(done.returncode, 5 if message == "missing.txt" else 2)
                 self.assertIn(message, done.stderr)
+
+
+class OtherModel(unittest.TestCase):
+    """A tiny model with a text encoder. Its weights are random, so published/embeddings tests what it sorts where."""
+
+    def setUp(self):
+        self.folder = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory()))
+        self.store = ("--models-dir", self.folder / "models")
+        self.command("models", "add", tiny_checkpoint.write("siglip", self.folder / "checkpoint"), "--name", "tiny")
+
+    def command(self, *arguments):
+        done = subprocess.run([support.PROGRAM, *arguments, *self.store], capture_output=True, text=True, check=False)
+        self.assertEqual(done.returncode, 0, done.stderr)
+        return done.stdout
+
+    def groups(self, *flags, files=FILES):
+        return groups_of(json.loads(self.command("cluster", "-f", "json", "--model", "tiny", *flags, *files)))
+
+    def test_any_words_are_categories_in_runs_and_collections(self):
+        names = ["zorbing gear", "quokkas", "things to drink from"]
+        groups = self.groups("--into", ", ".join(names))
+        self.assertLessEqual(set(groups), {*names, OTHER})
+        self.assertTrue(set(groups) & set(names))
+        self.assertEqual(self.groups("--into", ", ".join(names[::-1]), files=FILES[::-1]), groups)
+
+        store = ("--collections", self.folder / "collections")
+        self.command("collections", "add", support.SAMPLES, "--name", "all", *store)
+        self.command("collections", "regroup", "all", "--name", "mine", "--model", "tiny", "--into", ", ".join(names), *store)
+        self.assertEqual(groups_of(json.loads(self.command("collections", "show", "all", "--grouping", "mine", "-f", "json", *store))), groups)
+
+    def test_an_aspect_divides_the_models_own_groups(self):
+        table = pathlib.Path(support.HERE, "../../data/concepts/aspects.tsv").read_text(encoding="utf-8")
+        colours = self.groups("--by", "colour")
+        self.assertLessEqual(set(colours), {OTHER, *re.findall(r"^(\w+)\t.*\tcolour\t", table, re.MULTILINE)})
+        subjects = self.groups()
+        for images in self.groups("--by", "colour,subject").values():
+            self.assertTrue(any(images <= others for others in colours.values()))
+            self.assertLessEqual(sum(len(others) > 1 and bool(images & others) for others in subjects.values()), 1)
 
 
 if __name__ == "__main__":

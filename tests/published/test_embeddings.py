@@ -59,6 +59,18 @@ class Published(unittest.TestCase):
                 if kind:
                     self.assertEqual([pathlib.Path(hit["image_id"]).stem[:-2] for hit in found["results"]], [kind] * 5)
 
+    def test_siglip2_sorts_by_words(self):
+        store = hub.pull(SIGLIP2, MULTILINGUAL)
+
+        def kinds(*flags):
+            return {group["description"]: sorted(name.rpartition("-")[0] for name in names(group))
+                    for group in clusters(store, SIGLIP2, *flags)}
+
+        groups = kinds("--into", "coffee mugs, toadstools, polar bears")
+        self.assertEqual((groups["coffee mugs"], groups["toadstools"]), (["mug"] * 5, ["mushroom"] * 5))
+        self.assertEqual(len(groups["Other photos"]), 20)
+        self.assertGreaterEqual(len(kinds("--by", "style")["photos"]), 25)
+
     def test_dinov2_small(self):
         self.assert_parity("dinov2-vits14")
 

@@ -46,6 +46,12 @@ static bool has_subjects(const struct job *job)
     return is_subject(&job->levels[0]) || is_subject(&job->levels[job->n_levels - 1]);
 }
 
+/* The run's own model sorts the images then, and SigLIP has no part. */
+static bool has_other_model(const struct job *job)
+{
+    return job->levels[0].categories->is_of_other_model;
+}
+
 static void add_level(struct job *job, const struct ica_categories *categories)
 {
     struct ica_scratch *scratch = &job->images->scores.scratch;
@@ -115,7 +121,8 @@ static enum ica_status find_subjects(struct job *job, struct ica_error *err)
 {
     struct level *subjects = NULL;
     const struct ica_categories *colours = NULL;
-    bool has_siglip = job->images->scores.can_embed || job->images->scores.is_siglip_model;
+    const struct ica_run_scores *scores = &job->images->scores;
+    bool has_siglip = !has_other_model(job) && (scores->can_embed || scores->is_siglip_model);
     for (struct level *level = job->levels; level < job->levels + job->n_levels; level++) {
         subjects = is_subject(level) ? level : subjects;
         colours = level->categories->aspect == ICA_ASPECT_COLOUR && has_siglip ? level->categories
@@ -124,10 +131,13 @@ static enum ica_status find_subjects(struct job *job, struct ica_error *err)
     struct ica_clustering_options options = job->images->options.clustering;
     options.hierarchy = false;
     options.duplicate_threshold = 0;
+    if (!subjects && !colours) {
+        return ICA_OK;
+    }
     enum ica_status status =
-        subjects || colours
-            ? ica_run_find_default_groups(job->images, &options, &job->subjects, err)
-            : ICA_OK;
+        has_other_model(job)
+            ? ica_clustering_run(scores->features, &options, scores->work, &job->subjects, err)
+            : ica_run_find_default_groups(job->images, &options, &job->subjects, err);
     if (!status && subjects) {
         take_subjects(job, subjects);
     }
@@ -140,6 +150,10 @@ static enum ica_status classify_level(const struct job *job, const struct level 
                                       struct ica_error *err)
 {
     struct ica_run_scores *scores = &job->images->scores;
+    if (has_other_model(job)) {
+        return ica_classify_by_nearest(level->categories, scores->features, scores->work,
+                                       level->labels, level->confidences, err);
+    }
     bool is_colour = level->categories->aspect == ICA_ASPECT_COLOUR;
     const struct ica_classification input = {.categories = level->categories,
                                              .images = ica_run_scores_images(scores),
@@ -214,7 +228,7 @@ static enum ica_status try_kinds(struct job *job, struct ica_error *err)
     struct ica_run_scores *scores = &job->images->scores;
     const struct ica_categories *typed = job->levels[0].categories;
     const char *names[ICA_MAX_CATEGORIES];
-    if (!has_own_names(job) || typed->aspect != ICA_ASPECT_SUBJECT ||
+    if (!has_own_names(job) || has_other_model(job) || typed->aspect != ICA_ASPECT_SUBJECT ||
         ica_run_scores_count_seen(scores) == 0 ||
         (find_doubts(job, ICA_CATEGORY_EMPTY, names) == 0 &&
          find_doubts(job, ICA_CATEGORY_GUESSED, names) == 0)) {
@@ -248,6 +262,10 @@ static enum ica_status find_groups(struct job *job, struct ica_clustering *out,
 {
     struct ica_run_scores *scores = &job->images->scores;
     struct ica_clustering_options options = job->images->options.clustering;
+    if (has_other_model(job)) {
+        scores->can_embed = false;
+        scores->rows.tree = job->levels[0].categories->tree; /* for the names of subjects */
+    }
     bool embeds_all = job->n <= scores->budget;
     enum ica_status status = embeds_all ? ica_run_scores_embed_all(scores, err) : ICA_OK;
     status = status ? status : find_subjects(job, err);

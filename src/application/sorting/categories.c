@@ -23,9 +23,11 @@ struct reader {
     const struct ica_grouping_options *options;
     const struct ica_monitor *monitor;
     bool only_checks;
+    struct ica_vocabulary_source *source;
     const struct ica_name_tree *tree;
     const struct ica_search_tables *tables;
     struct ica_text_embedder *encoder; /* NULL without SigLIP */
+    bool is_other_model; /* `encoder` is that of the run's model, which the vocabulary is not for */
     struct ica_feature_cache *cache;
     const char *subject; /* English; follows each name, unless it is NULL */
 };
@@ -74,7 +76,7 @@ static enum ica_status embed_text(const struct reader *reader, const char *text,
         status = ica_cached_text_embed(reader->encoder, reader->cache, text, embedding, err);
         ica_feature_cache_flush(reader->cache);
     }
-    (void)ica_unit_length(embedding, reader->tree->vocabulary->dim, embedding);
+    (void)ica_unit_length(embedding, reader->encoder->model.dim, embedding);
     return status;
 }
 
@@ -84,7 +86,8 @@ static enum ica_status add_reading(const struct reader *reader, struct ica_categ
                                    const struct ica_parsed_query *terms, struct ica_error *err)
 {
     const struct ica_vocabulary *vocabulary = reader->tree->vocabulary;
-    float *embedding = ica_scratch_array(&categories->memory, vocabulary->dim, sizeof *embedding);
+    float *embedding =
+        ica_scratch_array(&categories->memory, reader->encoder->model.dim, sizeof *embedding);
     struct ica_buffer prompt = {.max_bytes = ICA_MAX_TOKEN_TEXT};
     /* With the article, SigLIP knows most names better, even plurals and those of people. */
     enum ica_status status = embedding ? ica_buffer_append_text(&prompt, "a photo of a ", err)
@@ -288,6 +291,64 @@ static enum ica_status read_names(const struct reader *reader, struct ica_catego
     return status ? status : resolve_names(reader, categories, err);
 }
 
+/* `*out` lives in the memory of the categories. */
+static enum ica_status embed_prompt(const struct reader *reader, struct ica_categories *categories,
+                                    size_t index, const char *text, const float **out,
+                                    struct ica_error *err)
+{
+    if (!ica_monitor_step(reader->monitor, ICA_STAGE_CLUSTERING, index, categories->n)) {
+        return ica_error_set(err, ICA_ECANCELLED, "The operation was cancelled.");
+    }
+    float *embedding =
+        ica_scratch_array(&categories->memory, reader->encoder->model.dim, sizeof *embedding);
+    *out = embedding;
+    return embedding ? embed_text(reader, text, embedding, err)
+                     : ica_error_nomem(err, "the categories");
+}
+
+/* The other aspects have prompts for "Other photos". People get no colour, so that skin is not
+ * judged. */
+static const char *prompt_for_other(const struct ica_categories *categories)
+{
+    if (categories->aspect == ICA_ASPECT_COLOUR) {
+        return "a photo of a person";
+    }
+    return categories->aspect == ICA_ASPECT_SUBJECT && categories->n > 1 ? "a photo" : NULL;
+}
+
+/* The embeddings that come with the program are SigLIP's, as are its rules for "Other photos". */
+static enum ica_status fit_to_other_model(const struct reader *reader,
+                                          struct ica_categories *categories, struct ica_error *err)
+{
+    size_t n_texts = 0;
+    for (size_t i = 0; i < reader->tree->n_values; i++) {
+        n_texts += reader->tree->values[i].n_prompts;
+    }
+    const char **texts = ica_scratch_array(&categories->memory, n_texts, sizeof *texts);
+    if (!texts) {
+        return ica_error_nomem(err, "the categories");
+    }
+    enum ica_status status = reader->source->ops->read_aspect_prompts(
+        reader->source, &categories->memory, texts, n_texts, err);
+    categories->is_of_other_model = true;
+    const char *other = prompt_for_other(categories);
+    if (!status && other) {
+        const float *embedding = NULL;
+        status = embed_prompt(reader, categories, ICA_OTHER_CATEGORY, other, &embedding, err);
+        if (!status) {
+            ica_categories_describe_other(categories, embedding);
+        }
+    }
+    for (size_t c = 0; c < categories->n; c++) {
+        const struct ica_category *category = &categories->items[c];
+        for (size_t i = 0; category->value && i < category->n_prompts && !status; i++) {
+            status = embed_prompt(reader, categories, c, texts[category->value->first_prompt + i],
+                                  &category->prompts[i], err);
+        }
+    }
+    return status;
+}
+
 /* The user's own names take the place of the subject. */
 static enum ica_status add_level(const struct reader *reader, enum ica_aspect aspect,
                                  struct ica_category_levels *levels, struct ica_error *err)
@@ -303,6 +364,9 @@ static enum ica_status add_level(const struct reader *reader, enum ica_aspect as
     bool has_names = aspect == ICA_ASPECT_SUBJECT && *reader->options->into;
     enum ica_status status =
         has_names && !categories->memory.failed ? read_names(reader, categories, err) : ICA_OK;
+    if (!status && !categories->memory.failed && reader->is_other_model && !reader->only_checks) {
+        status = fit_to_other_model(reader, categories, err);
+    }
     return categories->memory.failed ? ica_error_nomem(err, "the categories") : status;
 }
 
@@ -317,17 +381,20 @@ static enum ica_status open_tables(struct reader *reader, const struct ica_engin
         return status;
     }
     bool is_siglip = reader->tree && ica_vocabulary_fits(reader->tree->vocabulary, model);
-    if (!reader->tree ||
-        !(is_siglip || ica_weight_rows_fit(&reader->tree->vocabulary->projection, model))) {
-        return ica_error_set(
-            err, ICA_EINVALID,
-            "The options \"by\" and \"into\" need the default model or %s, not %s.",
-            ICA_SIGLIP_MODEL, model->name);
-    }
-    if (engine->models && (is_siglip || ica_engine_has_siglip(engine))) {
+    bool is_default =
+        reader->tree && ica_weight_rows_fit(&reader->tree->vocabulary->projection, model);
+    reader->source = engine->vocabulary;
+    reader->is_other_model = !is_siglip && !is_default;
+    if (engine->models && (!is_default || ica_engine_has_siglip(engine))) {
         reader->cache = engine->name_cache;
         reader->encoder = ica_model_set_text(
-            engine->models, is_siglip ? model : ica_second_embedder_model(engine->siglip));
+            engine->models, is_default ? ica_second_embedder_model(engine->siglip) : model);
+    }
+    if (!reader->tree || (reader->is_other_model && !reader->encoder)) {
+        return ica_error_set(err, ICA_EINVALID,
+                             "The options \"by\" and \"into\" need the default model or one with a "
+                             "text encoder, such as %s, not %s.",
+                             ICA_SIGLIP_MODEL, model->name);
     }
     return reader->options && *reader->options->into
                ? ica_vocabulary_get_search_tables(engine->vocabulary, &reader->tables, err)

@@ -13,6 +13,8 @@
 /* A phrase has no learnt bias. This one gave phrases the logits of the vocabulary's names. */
 #define PHRASE_BIAS  0.03
 #define TYPICAL_BIAS 0.014 /* the median of the names' learnt biases */
+/* Without this margin, SigLIP 2 rejects many images of a field that it hardly knows. */
+#define OTHER_MARGIN 0.01
 
 static enum ica_colour_term colour_from_name(const char *english)
 {
@@ -49,6 +51,7 @@ static void set_value(struct ica_categories *self, size_t index,
         return;
     }
     category->english = value->names[ICA_LANGUAGE_EN];
+    category->value = value;
     category->floor = value->floor;
     category->colour = colour_from_name(value->names[ICA_LANGUAGE_EN]);
     for (size_t i = value->first_prompt; i < value->first_prompt + value->n_prompts; i++) {
@@ -84,6 +87,15 @@ void ica_category_add_phrase(struct ica_categories *self, size_t index, const fl
         assert(category->n_prompts < ICA_MAX_CATEGORY_PHRASES);
         category->is_typed = true;
         add_prompt(category, embedding, -ICA_LOGIT_PER_COSINE * PHRASE_BIAS);
+    }
+}
+
+void ica_categories_describe_other(struct ica_categories *self, const float *embedding)
+{
+    struct ica_category *other = reserve(self, ICA_OTHER_CATEGORY, 1);
+    double bias = self->aspect == ICA_ASPECT_SUBJECT ? PHRASE_BIAS : 0; /* as its rivals have */
+    if (other) {
+        add_prompt(other, embedding, -ICA_LOGIT_PER_COSINE * (bias + OTHER_MARGIN));
     }
 }
 

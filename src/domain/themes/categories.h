@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* The groups that images are classified into: the values of an aspect (such as colour or setting),
  * or names that the user has typed. Each is described by prompts, which are text embeddings of
- * SigLIP. */
+ * SigLIP, or of the run's own model. */
 #ifndef ICA_DOMAIN_THEMES_CATEGORIES_H
 #define ICA_DOMAIN_THEMES_CATEGORIES_H
 
@@ -15,8 +15,9 @@
 #define ICA_OTHER_CATEGORY 0   /* the index of "Other photos" */
 
 struct ica_category {
-    char name[ICA_MAX_THEME]; /* "" for a rival, whose images go to "Other photos" */
-    const char *english;      /* the name of an aspect's value; else NULL */
+    char name[ICA_MAX_THEME];             /* "" for a rival, whose images go to "Other photos" */
+    const char *english;                  /* the name of an aspect's value; else NULL */
+    const struct ica_aspect_value *value; /* the one whose prompts it has; else NULL */
     size_t n_prompts;
     const float **prompts;
     double *offsets;             /* per prompt, added to its logit */
@@ -32,6 +33,7 @@ struct ica_categories {
     enum ica_aspect aspect; /* ICA_ASPECT_SUBJECT for the user's own names */
     struct ica_category *items;
     size_t n;
+    bool is_of_other_model; /* the prompts are not SigLIP's: see ica_classify_by_nearest() */
     struct ica_scratch memory;
 };
 
@@ -43,6 +45,10 @@ void ica_categories_init(struct ica_categories *self, const struct ica_name_tree
 
 /* Describe a category by one more unit embedding of its name, which is borrowed. */
 void ica_category_add_phrase(struct ica_categories *self, size_t index, const float *embedding);
+
+/* Give "Other photos" the borrowed unit embedding of a prompt. It then takes the images that match
+ * this clearly better than every category. */
+void ica_categories_describe_other(struct ica_categories *self, const float *embedding);
 
 /* Describe a category by the terms of its name, all of which are in the vocabulary. Its nouns are
  * alternatives, and stand for their narrower names too, except those of another category: "pets"

@@ -23,6 +23,12 @@ enum ica_status ica_classify(const struct ica_classification *input, struct ica_
                              int32_t labels[], float confidences[],
                              struct ica_error *err) ICA_MUST_CHECK;
 
+/* Like ica_classify(), for prompts of the model that made `features` (nearest_prompt.c). */
+enum ica_status ica_classify_by_nearest(const struct ica_categories *categories,
+                                        const struct ica_features *features, struct ica_work work,
+                                        int32_t labels[], float confidences[],
+                                        struct ica_error *err) ICA_MUST_CHECK;
+
 /* ---- The subject of all images (shared_subject.c) ----
  * The class names of a dataset often leave out what all of its images are: among charts, "pie" is
  * no food and "horizontal_bar" no gymnastics. These functions find that subject, and tell whether

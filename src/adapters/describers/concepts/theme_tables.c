@@ -366,3 +366,24 @@ enum ica_status ica_theme_tables_read(struct ica_name_tree *tree, const char *da
     ica_scratch_clear(&scratch);
     return status;
 }
+
+enum ica_status ica_aspect_prompts_read(const char *data_dir, struct ica_scratch *memory,
+                                        const char *prompts[], size_t n, struct ica_error *err)
+{
+    struct ica_name_tree *tree = ica_scratch_array(memory, 1, sizeof *tree);
+    struct reader reader = {.tree = tree};
+    enum ica_status status =
+        tree ? read_rows(&reader, data_dir, "aspects.tsv", read_aspect_value, err)
+             : ica_error_nomem(err, "the aspects");
+    if (!status && reader.n_prompts != n) {
+        status = ica_table_wrong(&reader.table, "the table has changed while the program ran", err);
+    }
+    for (size_t i = 0; i < n && !status; i++) {
+        size_t size = strlen(reader.prompts[i]) + 1;
+        char *copy = ica_scratch_array(memory, size, 1);
+        prompts[i] = copy ? memcpy(copy, reader.prompts[i], size) : NULL;
+        status = copy ? ICA_OK : ica_error_nomem(err, "the aspects");
+    }
+    ica_table_clear(&reader.table);
+    return status;
+}

@@ -71,4 +71,9 @@ enum ica_status ica_term_tables_read(struct ica_search_tables *tables,
                                      const struct ica_vocabulary *vocabulary, const char *data_dir,
                                      struct ica_error *err) ICA_MUST_CHECK;
 
+/* The port's `read_aspect_prompts` (theme_tables.c). */
+enum ica_status ica_aspect_prompts_read(const char *data_dir, struct ica_scratch *memory,
+                                        const char *prompts[], size_t n,
+                                        struct ica_error *err) ICA_MUST_CHECK;
+
 #endif

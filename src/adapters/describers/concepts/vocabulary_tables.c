@@ -228,6 +228,14 @@ static enum ica_status get_name_tree(struct ica_vocabulary_source *self, bool is
     return status;
 }
 
+static enum ica_status read_aspect_prompts(struct ica_vocabulary_source *self,
+                                           struct ica_scratch *memory, const char *prompts[],
+                                           size_t n, struct ica_error *err)
+{
+    const struct vocabulary_tables *tables = (const struct vocabulary_tables *)self;
+    return ica_aspect_prompts_read(tables->data_dir, memory, prompts, n, err);
+}
+
 static void destroy(struct ica_vocabulary_source *self)
 {
     struct vocabulary_tables *tables = (struct vocabulary_tables *)self;
@@ -247,6 +255,7 @@ enum ica_status ica_vocabulary_tables_open(struct ica_vocabulary_source **out, c
     static const struct ica_vocabulary_source_ops ops = {.get = get,
                                                          .get_search_tables = get_search_tables,
                                                          .get_name_tree = get_name_tree,
+                                                         .read_aspect_prompts = read_aspect_prompts,
                                                          .destroy = destroy};
     struct vocabulary_tables *tables = calloc(1, sizeof *tables);
     char *copy = ica_text_copy(data_dir);
