@@ -1095,6 +1095,8 @@ export interface components {
              */
             back?: boolean;
         };
+        /** @description Other ways to sort the images, each a value for `by`, such as "kind of damage". A result has them only with the describer `openai`. */
+        SuggestedBy: string[];
         /** @description How many photos have been moved, and which files could not be. */
         MoveOutcome: {
             /** @description How many photos were moved, not counting their related files. */
@@ -1345,10 +1347,15 @@ export interface components {
              */
             themes?: "auto" | "on" | "off";
             /**
-             * @description What to group by; `subject,colour` nests one aspect in another.
+             * @description What to group by: `subject`, `colour`, `setting`, `activity`, `style`, `time-of-day` or `person`; `subject,colour` nests one in another. With a captioning server, also any words, such as `kind of damage`.
              * @default subject
              */
             by?: string;
+            /**
+             * @description What all images show, as a plural such as `coffee leaves`; every name then fits it.
+             * @default
+             */
+            subject?: string;
             /**
              * @description Sort into your own groups, such as `receipts, pets, whiteboards`. Names are separated by commas or by line breaks. On the command line, a value that names a file, such as `names.txt` or `classes.csv`, is read from it.
              * @default
@@ -1435,6 +1442,7 @@ export interface components {
             duplicate_threshold: number;
             /** @description A sentence or two in the requested `language`: what the strategy chose and why. */
             reason: string;
+            suggested_by?: components["schemas"]["SuggestedBy"];
             /**
              * @description The requested describer.
              * @enum {string}
@@ -2765,6 +2773,7 @@ export type CleanUp = components['schemas']['CleanUp'];
 export type CleanUpChoice = components['schemas']['CleanUpChoice'];
 export type MovedPhotos = components['schemas']['MovedPhotos'];
 export type MoveOrder = components['schemas']['MoveOrder'];
+export type SuggestedBy = components['schemas']['SuggestedBy'];
 export type MoveOutcome = components['schemas']['MoveOutcome'];
 export type CleanUpReview = components['schemas']['CleanUpReview'];
 export type CleanUpQuestion = components['schemas']['CleanUpQuestion'];
