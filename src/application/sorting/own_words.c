@@ -52,10 +52,9 @@ static enum ica_status find_server(const struct ica_engine *engine,
                                   NULL)) {
         return ica_error_set(err, ICA_EINVALID,
                              "\"%.*s\" is not one of subject, colour, setting, activity, style, "
-                             "time-of-day, person. For "
-                             "other words, start a captioning server such as llama-server, and "
-                             "give --openai-url. Or "
-                             "list the categories with --into.",
+                             "time-of-day, person. For other words, start a captioning server "
+                             "such as llama-server, and give --openai-url. Or list the categories "
+                             "with --into.",
                              (int)ica_text_cut(options->by, 40), options->by);
     }
     if (*options->into || clustering->strategy != ICA_STRATEGY_AUTO || clustering->n_clusters > 0 ||
@@ -124,12 +123,10 @@ static enum ica_status propose_categories(struct sorting *self, struct ica_error
     char task[MAX_TASK_BYTES];
     (void)snprintf(task, sizeof task,
                    "The owner wants them sorted by: %s. Work out what the set is, and choose the "
-                   "categories that "
-                   "its owner would use for that, usually 2 to 16. Then give each strip its "
-                   "category, spelt the "
-                   "same each time. Name a category in {language}, as a plural noun phrase of one "
-                   "to five words in "
-                   "the terms of that field, which alone says what its images show.",
+                   "categories that its owner would use for that, usually 2 to 16. Then give each "
+                   "strip its category, spelt the same each time. Name a category in {language}, "
+                   "as a plural noun phrase of one to five words in the terms of that field, "
+                   "which alone says what its images show.",
                    self->images->options.by);
     const struct ica_describe_request request =
         request_for(self->images, &self->sample.clustering, 1, task);
@@ -228,8 +225,8 @@ static enum ica_status assign_small_groups(struct sorting *self, int32_t categor
     enum ica_status status =
         ica_buffer_printf(&task, err,
                           "The owner wants them sorted by: %s. Give each strip the one of these "
-                          "categories that fits most "
-                          "of its images, spelt exactly as here, or \"other\" if none does:\n",
+                          "categories that fits most of its images, spelt exactly as here, or "
+                          "\"other\" if none does:\n",
                           self->images->options.by);
     status = status ? status : list_categories(self, &task, err);
     status = status ? status : find_small_groups(scores, &groups, err);
