@@ -69,7 +69,7 @@ class Published(unittest.TestCase):
         groups = kinds("--into", "coffee mugs, toadstools, polar bears")
         self.assertEqual((groups["coffee mugs"], groups["toadstools"]), (["mug"] * 5, ["mushroom"] * 5))
         self.assertEqual(len(groups["Other photos"]), 20)
-        self.assertGreaterEqual(len(kinds("--by", "style")["photos"]), 25)
+        self.assertEqual(kinds("--by", "style")["3D renders"].count("candle"), 5)  # the samples are ray-traced
 
     def test_dinov2_small(self):
         self.assert_parity("dinov2-vits14")
