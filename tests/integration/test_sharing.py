@@ -87,7 +87,7 @@ class Sharing(CollectionTest):
         before = self.server.etag(self.shop)
         for key in (self.ben, self.reader):
             for (method, path), status in self.statuses(key).items():
-                is_change = method != "GET" and not path.endswith(("/search", "/classify"))
+                is_change = method != "GET" and not path.endswith(("/search", "/classify", "/sheets"))
                 self.assertEqual(status == 403, is_change or (method, path) in PEOPLE | MOVES, (method, path, status))
             [listed] = self.server.get("/v1/collections")["collections"]
             self.assertEqual((listed["role"], listed["owner"]["name"], len(listed["shared_with"])), ("read", "anna", 1))
@@ -98,7 +98,8 @@ class Sharing(CollectionTest):
         as_reader, stream = self.statuses(self.ben), self.listen(f"/v1/jobs/{self.job}", self.ben)
         self.share("ben", "view")
         self.assert_ends(stream)
-        self.assertEqual(self.statuses(self.ben), {route: 403 if re.search("clean-up|classif|/review", route[1]) else status
+        not_for_viewers = "clean-up|classif|/review|/suggested-by"
+        self.assertEqual(self.statuses(self.ben), {route: 403 if re.search(not_for_viewers, route[1]) else status
                                                    for route, status in as_reader.items()})
 
         self.share("ben", "write")

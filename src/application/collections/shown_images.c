@@ -33,7 +33,7 @@ static enum ica_status find_shown(struct ica_shown_images *shown,
         label_of[i] = ICA_NOISE;
         is_wanted[i] = !result_options->only;
     }
-    for (size_t i = 0; i < result_options->n_only; i++) {
+    for (size_t i = 0; result_options->only && i < result_options->n_only; i++) {
         size_t found = ica_snapshot_find_image(snapshot, result_options->only[i]);
         if (found != SIZE_MAX) {
             is_wanted[found] = true;

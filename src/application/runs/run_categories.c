@@ -49,6 +49,7 @@ static bool has_subjects(const struct job *job)
 /* The run's own model sorts the images then, and SigLIP has no part. */
 static bool has_other_model(const struct job *job)
 {
+    assert(job->n_levels > 0);
     return job->levels[0].categories->is_of_other_model;
 }
 
