@@ -55,6 +55,7 @@ LIST_NOTHING = {"index update", "index remove", "collections remove", "collectio
                 "collections relabel", "collections exclude", "collections include", "collections set-date",
                 "collections set-place", "collections classifier",
                 "models default", "concepts add", "concepts remove", "keys create", "keys rotate", "keys revoke"}
+NEED_A_CAPTIONING_SERVER = {"collections suggest"}  # test_own_words.py has its formats
 
 
 class Formats(CollectionTest):
@@ -87,7 +88,7 @@ class Formats(CollectionTest):
         offered = {f"{command} {verb}".strip() for command in self.completions() if command != "help"
                    for verb in self.completions(command) or [""]}
         self.assertIn("collections labels", offered)
-        self.assertEqual(offered - COMMANDS.keys() - LIST_NOTHING, set())
+        self.assertEqual(offered - COMMANDS.keys() - LIST_NOTHING - NEED_A_CAPTIONING_SERVER, set())
 
     def test_every_command_obeys_or_refuses(self):
         for name in ("anna", "bob"):

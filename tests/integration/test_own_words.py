@@ -106,6 +106,9 @@ class Suggestions(Case):
             self.assertEqual(server.decide(path, kind="hide", images=mugs).status, 200)
             self.assertEqual(server.get(path + "/suggested-by"), {"suggested_by": WAYS})
             self.assertEqual(run("collections", "suggest", "Things", *store).stdout.splitlines(), WAYS)
+            self.assertEqual(run("collections", "suggest", "Things", "-f", "csv", *store).stdout.splitlines(), ["by", *WAYS])
+            self.assertEqual(json.loads(run("collections", "suggest", "Things", "-f", "json", *store).stdout),
+                             {"suggestions": [{"by": way} for way in WAYS]})
             server.send_json("POST", path + "/groupings", {"settings": {"by": WAYS[0]}}, "*")
             server.wait()
         (suggesting,), (sorting,) = captions.asked_for_ways, captions.requests
