@@ -24,7 +24,7 @@ struct ica_vision_answer {
     bool is_hopeless;        /* a smaller question would fail too */
 };
 
-/* The questions of one run. They share a budget, and what was learnt about the server. */
+/* Questions that share what was learnt about the server. */
 struct ica_vision_chat {
     /* Fill the all-zero `answers`. `monitor` hears how many are done. Fails only with
      * ICA_ECANCELLED or ICA_ENOMEM. */
@@ -38,9 +38,10 @@ struct ica_vision_chat {
 };
 
 struct ica_vision_model {
-    /* Nothing is sent yet. ICA_ENOMEM. */
-    enum ica_status (*open_chat)(const struct ica_vision_model *self, struct ica_vision_chat **out,
-                                 struct ica_error *err);
+    /* Nothing is sent yet. The borrowed `*n_requests` counts what is sent, so chats with the same
+     * counter share one budget. ICA_ENOMEM. */
+    enum ica_status (*open_chat)(const struct ica_vision_model *self, size_t *n_requests,
+                                 struct ica_vision_chat **out, struct ica_error *err);
 
     /* Releases everything, `self` included. */
     void (*destroy)(struct ica_vision_model *self);

@@ -446,7 +446,7 @@ static enum ica_status chat_once(struct fixture *fixture, size_t first, size_t n
                                  const struct ica_monitor *monitor)
 {
     struct ica_vision_chat *chat = NULL;
-    enum ica_status status = fixture->model->open_chat(fixture->model, &chat, NULL);
+    enum ica_status status = fixture->model->open_chat(fixture->model, &(size_t){0}, &chat, NULL);
     if (!status) {
         status =
             chat->ask(chat, fixture->questions + first, n, monitor, fixture->out + first, NULL);

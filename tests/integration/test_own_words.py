@@ -58,6 +58,12 @@ class OwnWords(Case):
         self.assertEqual(sizes(result["clusters"])["Other photos"], 13)
         self.assertIn("gave no name", result["reason"])
 
+    def test_all_steps_share_the_budget(self):
+        with serving(itertools.cycle(["zorbles", "quinks"])) as server:
+            done = run("cluster", self.many("mug", "clock"), "-f", "json", *BY, *address(server), "--openai-budget", "1")
+        self.assertEqual(len(server.requests), 1)
+        self.assertIn("The limit of 1 request", json.loads(done.stdout)["reason"])
+
     def test_errors_say_what_to_do(self):
         self.assertRegex(run("cluster", SAMPLES, *BY, check=False).stderr, r"(?s)--openai-url.*--into")
         with stand_in(reply=lambda _: (200, completion("Sorry."))) as server:
@@ -90,6 +96,11 @@ class Suggestions(Case):
         with stand_in() as server:
             self.assertEqual(json.loads(run("cluster", SAMPLES, "-f", "json", *flags(server)).stdout)["suggested_by"], WAYS)
             self.assertIn("--by:\n  kind of object\n  size\n", run("cluster", SAMPLES, *flags(server)).stdout)
+
+    def test_they_count_towards_the_budget(self):
+        with stand_in() as server:
+            run("cluster", SAMPLES, *flags(server), "--openai-budget", "1")
+        self.assertEqual((len(server.requests), server.asked_for_ways), (1, []))
 
     def test_a_model_that_cannot_name_the_groups_is_not_asked(self):
         with stand_in(reply=lambda _: (200, completion("mugs"))) as server:

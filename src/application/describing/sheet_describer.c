@@ -361,7 +361,8 @@ static enum ica_status describe(struct ica_describer *self,
     }
     list_open_clusters(&work);
     uint32_t side = describer->options.image_side;
-    enum ica_status status = describer->model->open_chat(describer->model, &work.chat, err);
+    enum ica_status status =
+        describer->model->open_chat(describer->model, request->n_requests, &work.chat, err);
     if (!status) {
         status = ask_round(&work, groups_per_sheet(request), side, err);
         side = side < SMALL_CELL ? side : SMALL_CELL;
@@ -389,12 +390,10 @@ static enum ica_status ask_for_criteria(struct work *work, struct sheet *sheet,
                   "best first. Each must be visible in the images, and divide them into a few "
                   "groups. Write each in %s, as two to five words in lower case that could follow "
                   "\"sort by\". Answer with nothing but a JSON object: the keys \"1\" to \"3\" "
-                  "have "
-                  "the ways, or \"\" if there are fewer, and the key \"4\" has the large digits "
-                  "that "
-                  "one strip shows instead of an image.",
+                  "have the ways, or \"\" if there are fewer, and the key \"4\" has the large "
+                  "digits that one strip shows instead of an image.",
                   ica_language_name(work->request->language));
-    status = status ? status : model->open_chat(model, &work->chat, err);
+    status = status ? status : model->open_chat(model, work->request->n_requests, &work->chat, err);
     if (!status) {
         const struct ica_vision_question question = {ica_buffer_text(&sheet->prompt),
                                                      &sheet->drawing.pixels, ICA_MAX_CRITERIA + 1};

@@ -19,6 +19,7 @@ struct ica_embedded_images {
     struct ica_phrases vocabulary; /* the user's preferred names */
     struct ica_own_concepts own_concepts;
     struct ica_group_caption *captions; /* per cluster, once the describer was asked; else NULL */
+    size_t n_requests;                  /* sent to a captioning server so far, by all steps */
 };
 
 /* Wait for all files. The readable ones become the rows of `*out` and the images of the all-zero

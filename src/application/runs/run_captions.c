@@ -18,6 +18,7 @@ static enum ica_status ask(struct ica_embedded_images *images,
         .language = images->options.language,
         .pictures = images->scores.pictures,
         .subject = images->options.subject,
+        .n_requests = &images->n_requests,
     };
     struct ica_error failure = {0};
     enum ica_status status =

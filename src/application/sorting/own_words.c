@@ -19,7 +19,7 @@
 
 #define SAMPLE_SIZE      ICA_SINGLES_PER_SHEET
 #define MIN_AGREEMENT    0.8 /* the share of the sample that SigLIP must sort as the model did */
-#define IMAGES_PER_GROUP 9   /* in a large set; a small one has smaller groups */
+#define IMAGES_PER_GROUP 9
 #define MIN_SHEETS       3
 #define MAX_SHEETS       36
 #define MAX_TASK_BYTES   8192
@@ -93,7 +93,7 @@ static enum ica_status take_sample(struct ica_embedded_images *images, struct sa
     return status;
 }
 
-static struct ica_describe_request request_for(const struct ica_embedded_images *images,
+static struct ica_describe_request request_for(struct ica_embedded_images *images,
                                                const struct ica_clustering *clustering,
                                                size_t n_images, const char *task)
 {
@@ -103,7 +103,8 @@ static struct ica_describe_request request_for(const struct ica_embedded_images 
                                          .pictures = images->scores.pictures,
                                          .subject = images->options.subject,
                                          .task = task,
-                                         .n_images = n_images};
+                                         .n_images = n_images,
+                                         .n_requests = &images->n_requests};
 }
 
 /* ---- The categories ---- */

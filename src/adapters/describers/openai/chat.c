@@ -54,7 +54,7 @@ struct chat {
     struct slot slots[ICA_MAX_OPENAI_PARALLEL];
     size_t n_begun; /* questions that a slot was given */
     size_t n_done;
-    size_t n_requests;
+    size_t *n_requests;
     size_t n_parallel;      /* lower than the configured number after a timeout */
     double loading_since_s; /* 0: it has not said that it loads its model */
     bool is_awake;          /* it has answered as one that has its model */
@@ -130,16 +130,16 @@ static void stop_at_once(struct chat *chat, const char *note)
 /* Count the request that the slot has just queued, or withdraw it if the budget is spent. */
 static void charge_budget(struct chat *chat, struct slot *slot)
 {
-    if (chat->n_requests >= chat->settings->config.budget) {
+    if (*chat->n_requests >= chat->settings->config.budget) {
         char note[ICA_MAX_NOTE];
         (void)snprintf(note, sizeof note,
                        "The limit of %zu request%s to the captioning server was reached.",
-                       chat->n_requests, ica_plural(chat->n_requests));
+                       *chat->n_requests, ica_plural(*chat->n_requests));
         stop(chat, note);
         end_with_note(chat, slot, note);
         return;
     }
-    chat->n_requests++;
+    ++*chat->n_requests;
 }
 
 static uint32_t timeout_ms(const struct chat *chat)
@@ -401,7 +401,7 @@ static void close_chat(struct ica_vision_chat *self)
 }
 
 enum ica_status ica_openai_chat_open(struct ica_vision_chat **out,
-                                     const struct ica_chat_settings *settings,
+                                     const struct ica_chat_settings *settings, size_t *n_requests,
                                      struct ica_error *err)
 {
     struct chat *chat = calloc(1, sizeof *chat);
@@ -410,6 +410,7 @@ enum ica_status ica_openai_chat_open(struct ica_vision_chat **out,
     }
     chat->base = (struct ica_vision_chat){ask, close_chat};
     chat->settings = settings;
+    chat->n_requests = n_requests;
     chat->n_parallel = settings->config.n_parallel;
     for (size_t i = 0; i < settings->config.n_parallel; i++) {
         ica_buffer_init(&chat->slots[i].body, MAX_BODY_BYTES);

@@ -13,9 +13,9 @@ struct ica_chat_settings {
     char host[ICA_MAX_HOST]; /* the server's name in messages */
 };
 
-/* `settings` is borrowed. ICA_ENOMEM. */
+/* `settings` and `n_requests` are borrowed. ICA_ENOMEM. */
 enum ica_status ica_openai_chat_open(struct ica_vision_chat **out,
-                                     const struct ica_chat_settings *settings,
+                                     const struct ica_chat_settings *settings, size_t *n_requests,
                                      struct ica_error *err) ICA_MUST_CHECK;
 
 #endif

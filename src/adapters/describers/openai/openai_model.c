@@ -24,10 +24,11 @@ struct openai_model {
     char *key;
 };
 
-static enum ica_status open_chat(const struct ica_vision_model *self, struct ica_vision_chat **out,
-                                 struct ica_error *err)
+static enum ica_status open_chat(const struct ica_vision_model *self, size_t *n_requests,
+                                 struct ica_vision_chat **out, struct ica_error *err)
 {
-    return ica_openai_chat_open(out, &((const struct openai_model *)self)->settings, err);
+    return ica_openai_chat_open(out, &((const struct openai_model *)self)->settings, n_requests,
+                                err);
 }
 
 static void destroy(struct ica_vision_model *self)

@@ -24,7 +24,7 @@ struct ica_openai_config {
     uint32_t timeout_ms;    /* per request */
     size_t n_retries;       /* per question */
     uint32_t first_wait_ms; /* before the first retry; later ones wait longer */
-    size_t budget;          /* most requests per chat, retries included */
+    size_t budget;          /* most requests per run, retries included */
 };
 
 /* Nothing is sent. Fails with ICA_EINVALID (invalid URL) or ICA_ENOMEM. */
