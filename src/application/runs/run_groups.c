@@ -32,9 +32,9 @@ static enum ica_status adopt_groups(struct ica_known_groups known,
     return status;
 }
 
-static enum ica_status find_groups(const struct ica_run *run, struct ica_embedded_images *images,
-                                   struct ica_group_origin *origin, struct ica_result *result,
-                                   struct ica_error *err)
+static enum ica_status divide(const struct ica_run *run, struct ica_embedded_images *images,
+                              struct ica_group_origin *origin, struct ica_result *result,
+                              struct ica_error *err)
 {
     const struct ica_clustering_options *options = &images->options.clustering;
     const struct ica_run_scores *scores = &images->scores;
@@ -89,20 +89,27 @@ static enum ica_status compare_copies(const struct ica_run *run,
     return status;
 }
 
+enum ica_status ica_run_find_groups(const struct ica_run *run, struct ica_embedded_images *images,
+                                    struct ica_group_origin *origin, struct ica_result *result,
+                                    struct ica_error *err)
+{
+    if (!ica_monitor_step(run->monitor, ICA_STAGE_CLUSTERING, 0, result->n_images)) {
+        return ica_error_set(err, ICA_ECANCELLED, "The operation was cancelled.");
+    }
+    enum ica_status status = divide(run, images, origin, result, err);
+    result->timings.cluster_s =
+        ica_clock_now_s(run->context.engine.clock) - run->started_s - result->timings.embed_s;
+    return !status && describer_may_merge(images, origin, result)
+               ? ica_run_caption(images, origin->known, true, result, err)
+               : status;
+}
+
 enum ica_status ica_run_group(const struct ica_run *run, struct ica_embedded_images *images,
                               struct ica_group_origin *origin, struct ica_result *result,
                               struct ica_error *err)
 {
     const struct ica_grouping_options *options = &images->options;
-    if (!ica_monitor_step(run->monitor, ICA_STAGE_CLUSTERING, 0, result->n_images)) {
-        return ica_error_set(err, ICA_ECANCELLED, "The operation was cancelled.");
-    }
-    enum ica_status status = find_groups(run, images, origin, result, err);
-    result->timings.cluster_s =
-        ica_clock_now_s(run->context.engine.clock) - run->started_s - result->timings.embed_s;
-    if (!status && describer_may_merge(images, origin, result)) {
-        status = ica_run_caption(images, origin->known, true, result, err);
-    }
+    enum ica_status status = ica_run_find_groups(run, images, origin, result, err);
     if (!status && (!run->has_known_images || run->context.options.rescores_foreign)) {
         status = ica_run_judge_quality(&images->features.view, images->scores.work, result, err);
     }

@@ -19,9 +19,14 @@ struct ica_group_origin {
     bool is_aspect_outer; /* its values are the themes */
 };
 
-/* Fill the clustering of `result`, with what follows from it: flags, copies and the reason. Classes
- * and categories also bring their names. This may use the images' scores of names, and a
- * describer only if it compares the groups. Fails like ica_clustering_run(). */
+/* Fill the clustering of `result`. Classes and categories also bring their names. This may use the
+ * images' scores of names, and a describer only if it compares the groups. Fails like
+ * ica_clustering_run(). */
+enum ica_status ica_run_find_groups(const struct ica_run *run, struct ica_embedded_images *images,
+                                    struct ica_group_origin *origin, struct ica_result *result,
+                                    struct ica_error *err) ICA_MUST_CHECK;
+
+/* The same, with what a report says beside the groups: flags, copies and the reason. */
 enum ica_status ica_run_group(const struct ica_run *run, struct ica_embedded_images *images,
                               struct ica_group_origin *origin, struct ica_result *result,
                               struct ica_error *err) ICA_MUST_CHECK;

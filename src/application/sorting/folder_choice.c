@@ -231,7 +231,7 @@ enum ica_status ica_run_choose_folders(struct ica_run *run,
     struct ica_embedded_images images = {0};
     struct ica_group_origin origin = {0};
     enum ica_status status = ica_run_embed_images(run, options, &images, result, err);
-    status = status ? status : ica_run_group(run, &images, &origin, result, err);
+    status = status ? status : ica_run_find_groups(run, &images, &origin, result, err);
     if (!status && result->descriptions) {
         status = ica_run_describe(run, &images, &origin, result, err);
     }
