@@ -41,9 +41,16 @@ class OwnWords(Case):
         self.assertIn(BY[1], content_of(server.requests[0])[0])
 
     def test_names_that_sort_like_the_model_need_no_further_request(self):
-        with serving(["mugs"] * 46 + ["clocks"]) as server:
+        with serving(["mugs"] * 4 + ["clocks"]) as server:
             self.assertEqual(sizes(self.sort(self.many("mug"), server)["clusters"]), {"mugs": 60})
         self.assertEqual(len(server.requests), 1)
+
+    def test_the_sample_shows_a_rare_kind_and_no_copies(self):
+        photos = self.many("mug")
+        shutil.copy(SAMPLES / "clock-1.jpg", photos)
+        with serving(["mugs"] * 5 + ["clocks"]) as server:
+            self.assertEqual(sizes(self.sort(photos, server)["clusters"]), {"mugs": 60, "clocks": 1})
+        self.assertIn("has 7 strips", content_of(server.requests[0])[0])
 
     def test_the_model_assigns_small_groups_where_the_names_do_not_work(self):
         photos = self.many("mug", "clock")
@@ -53,9 +60,9 @@ class OwnWords(Case):
                 self.assertIn("\n".join(names), content_of(server.requests[1])[0])
 
     def test_groups_that_the_model_does_not_assign_are_other_photos(self):
-        with serving(itertools.islice(itertools.cycle(["zorbles", "quinks"]), 47)) as server:
+        with serving(itertools.islice(itertools.cycle(["zorbles", "quinks"]), 10)) as server:
             result = self.sort(self.many("mug", "clock"), server)
-        self.assertEqual(sizes(result["clusters"])["Other photos"], 13)
+        self.assertEqual(sizes(result["clusters"])["Other photos"], 50)
         self.assertIn("gave no name", result["reason"])
 
     def test_all_steps_share_the_budget(self):

@@ -13,7 +13,6 @@
 #include "base/memory.h"
 #include "base/text.h"
 #include "domain/caption/caption_text.h"
-#include "domain/clustering/canonical_order.h"
 #include "domain/themes/categories.h"
 #include "domain/themes/contents.h"
 
@@ -26,17 +25,10 @@
 
 static_assert(SAMPLE_SIZE * ICA_MAX_NAME < ICA_MAX_OPTION_LIST, "all names fit the option `into`");
 
-/* Images from all over the set, each as a cluster of its own. It must not be moved. */
-struct sample {
-    size_t rows[SAMPLE_SIZE];
-    struct ica_cluster clusters[SAMPLE_SIZE];
-    struct ica_clustering clustering;
-};
-
 struct sorting {
     struct ica_embedded_images *images;
     struct ica_describer *server;
-    struct sample sample;
+    struct ica_clustering sample; /* the model sees the medoids */
     struct ica_group_caption answers[SAMPLE_SIZE];
     const char *categories[1 + SAMPLE_SIZE]; /* the first is "Other photos" */
     size_t n_categories;
@@ -74,23 +66,23 @@ enum ica_status ica_own_words_check(const struct ica_engine *engine,
     return find_server(engine, options, &(struct ica_describer *){NULL}, err);
 }
 
-/* The order by content is as good as random, and the same for any order of the files. */
-static enum ica_status take_sample(struct ica_embedded_images *images, struct sample *out,
-                                   struct ica_error *err)
+/* Up to `n_groups` groups of similar images. */
+static enum ica_status divide(const struct ica_features *features, size_t n_groups,
+                              struct ica_work work, struct ica_clustering *out,
+                              struct ica_error *err)
 {
-    const struct ica_features *features = &images->features.view;
-    size_t n = ica_size_min(features->n, SAMPLE_SIZE);
-    size_t *order = ica_scratch_array(&images->scores.scratch, features->n, sizeof *order);
-    enum ica_status status =
-        order ? ica_canonical_order(features, order, err) : ica_error_nomem(err, "the sample");
-    for (size_t i = 0; i < n && !status; i++) {
-        out->rows[i] = order[i * features->n / n];
-        out->clusters[i] =
-            (struct ica_cluster){.members = &out->rows[i], .n_members = 1, .medoid = out->rows[i]};
-    }
-    out->clustering =
-        (struct ica_clustering){.n = features->n, .n_clusters = n, .clusters = out->clusters};
-    return status;
+    struct ica_clustering_options options = ica_clustering_options_default();
+    options.strategy = ICA_STRATEGY_KMEANS;
+    options.n_clusters = n_groups;
+    options.duplicate_threshold = 0;
+    return ica_clustering_run(features, &options, work, out, err);
+}
+
+/* A random sample often misses one of a dozen kinds, which then gets no category. */
+static enum ica_status take_sample(const struct ica_embedded_images *images,
+                                   struct ica_clustering *out, struct ica_error *err)
+{
+    return divide(&images->features.view, SAMPLE_SIZE, images->scores.work, out, err);
 }
 
 static struct ica_describe_request request_for(struct ica_embedded_images *images,
@@ -129,12 +121,11 @@ static enum ica_status propose_categories(struct sorting *self, struct ica_error
                    "as a plural noun phrase of one to five words in the terms of that field, "
                    "which alone says what its images show.",
                    self->images->options.by);
-    const struct ica_describe_request request =
-        request_for(self->images, &self->sample.clustering, 1, task);
+    const struct ica_describe_request request = request_for(self->images, &self->sample, 1, task);
     enum ica_status status = ica_describer_describe(
         self->server, &request, self->images->scores.work.monitor, self->answers, err);
     const char *note = "";
-    for (size_t i = 0; i < self->sample.clustering.n_clusters && !status; i++) {
+    for (size_t i = 0; i < self->sample.n_clusters && !status; i++) {
         const char *name = self->answers[i].text;
         if (*name && strlen(name) < ICA_MAX_NAME && category_of(self, name) == ICA_OTHER_CATEGORY) {
             self->categories[self->n_categories++] = name;
@@ -162,8 +153,8 @@ static bool agrees_with_sample(const struct sorting *self, const struct ica_resu
 {
     size_t n_answered = 0;
     size_t n_same = 0;
-    for (size_t i = 0; i < self->sample.clustering.n_clusters; i++) {
-        int32_t cluster = result->clustering.memberships[self->sample.rows[i]].cluster;
+    for (size_t i = 0; i < self->sample.n_clusters; i++) {
+        int32_t cluster = result->clustering.memberships[self->sample.clusters[i].medoid].cluster;
         size_t category = category_of(self, self->answers[i].text);
         n_answered += category != ICA_OTHER_CATEGORY;
         n_same += category != ICA_OTHER_CATEGORY &&
@@ -205,15 +196,12 @@ static enum ica_status find_small_groups(struct ica_run_scores *scores, struct i
                                          struct ica_error *err)
 {
     const struct ica_features *features = &scores->joined;
-    struct ica_clustering_options options = ica_clustering_options_default();
     size_t n_sheets = scores->features->n / (IMAGES_PER_GROUP * ICA_TRIPLES_PER_SHEET);
-    options.strategy = ICA_STRATEGY_KMEANS;
-    options.n_clusters =
+    size_t n_groups =
         ica_size_min(ica_size_max(n_sheets, MIN_SHEETS), MAX_SHEETS) * ICA_TRIPLES_PER_SHEET;
-    options.duplicate_threshold = 0;
     enum ica_status status =
         features->n > 0 ? ICA_OK : ica_run_scores_best_features(scores, &features, err);
-    return status ? status : ica_clustering_run(features, &options, scores->work, out, err);
+    return status ? status : divide(features, n_groups, scores->work, out, err);
 }
 
 /* Set each image's category. `*note` gets the reason why a group has none, if one has none. */
@@ -263,9 +251,14 @@ static enum ica_status sort_by_model(struct sorting *self, struct ica_result *re
     }
     enum ica_status status =
         result->n_images > SAMPLE_SIZE ? assign_small_groups(self, categories, &note, err) : ICA_OK;
-    for (size_t i = 0; i < self->sample.clustering.n_clusters; i++) {
-        if (*self->answers[i].text) {
-            categories[self->sample.rows[i]] = (int32_t)category_of(self, self->answers[i].text);
+    for (size_t i = 0; i < self->sample.n_clusters; i++) {
+        const struct ica_cluster *group = &self->sample.clusters[i];
+        int32_t category = (int32_t)category_of(self, self->answers[i].text);
+        /* In a set that fits on the sheet, only copies share a group. */
+        for (size_t m = 0; m < group->n_members && *self->answers[i].text; m++) {
+            if (group->members[m] == group->medoid || result->n_images <= SAMPLE_SIZE) {
+                categories[group->members[m]] = category;
+            }
         }
         note = *self->answers[i].note && result->n_images <= SAMPLE_SIZE ? self->answers[i].note
                                                                          : note;
@@ -312,20 +305,24 @@ enum ica_status ica_own_words_sort(struct ica_embedded_images *images,
     if (!status && result->n_images > SAMPLE_SIZE) { /* or the model has sorted all of them */
         status = try_names(self, origin, result, err);
     }
-    return status || result->descriptions ? status : sort_by_model(self, result, err);
+    status = status || result->descriptions ? status : sort_by_model(self, result, err);
+    ica_clustering_clear(&self->sample);
+    return status;
 }
 
 enum ica_status ica_own_words_suggest(struct ica_embedded_images *images, struct ica_criteria *out,
                                       struct ica_error *err)
 {
     struct ica_describer *describer = images->describer.describer;
-    struct sample sample;
+    struct ica_clustering sample = {0};
     if (!describer || !describer->ops->suggest) {
         return ICA_OK;
     }
-    const struct ica_describe_request request = request_for(images, &sample.clustering, 1, NULL);
+    const struct ica_describe_request request = request_for(images, &sample, 1, NULL);
     enum ica_status status = take_sample(images, &sample, err);
-    return status ? status
-                  : describer->ops->suggest(describer, &request, images->scores.work.monitor, out,
-                                            err);
+    status = status ? status
+                    : describer->ops->suggest(describer, &request, images->scores.work.monitor, out,
+                                              err);
+    ica_clustering_clear(&sample);
+    return status;
 }
