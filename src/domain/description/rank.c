@@ -22,6 +22,7 @@ struct ranker {
     const struct ica_name_tree *tree;
     struct ica_name_tester tester;
     struct ica_subjects subjects;
+    struct ica_set_subject subject;
     struct ica_phrase_judge judge; /* of captions */
 };
 
@@ -136,7 +137,7 @@ static bool take_subjects(struct ranker *self, size_t c)
 static void take_fitting_name(const struct ranker *self, size_t c,
                               const struct ica_candidate *first)
 {
-    const struct ica_set_subject *subject = &self->input->subject;
+    const struct ica_set_subject *subject = &self->subject;
     struct ica_named_group *group = &self->naming->groups[c];
     for (const struct ica_candidate *one = first;
          one < group->candidates + group->n_candidates && one->is_true && subject->has_kinds;
@@ -160,6 +161,23 @@ static void take_fitting_name(const struct ranker *self, size_t c,
               &(struct ica_candidate){.name = subject->name, .second = ICA_NO_NAME, .support = 1});
 }
 
+/* In a set of icons, "calendars" and "emails" are only what groups depict. But "emojis" is a
+ * kind of picture too, and stays. */
+static bool needs_subject(const struct ranker *self, size_t c, const struct ica_candidate *best)
+{
+    const struct ica_set_subject *subject = &self->subject;
+    const struct ica_cluster *cluster = &self->input->clustering->clusters[c];
+    if (!subject->is_found) {
+        return subject->words != NULL;
+    }
+    bool names_a_picture =
+        best->is_true && best->name < self->tree->n_names &&
+        (ica_name_implies(&self->tree->names[best->name], subject->name) ||
+         ica_depiction_of(self->tree, best->name) == ica_depiction_of(self->tree, subject->name));
+    return !names_a_picture &&
+           ica_cluster_looks_like(cluster, self->tree, self->input->scored.siglip, subject->name);
+}
+
 static void take_built_in_name(struct ranker *self, size_t c)
 {
     static const struct ica_candidate none = {.name = ICA_NO_NAME, .second = ICA_NO_NAME};
@@ -168,7 +186,7 @@ static void take_built_in_name(struct ranker *self, size_t c)
     while (best->phrase && best->is_true) {
         best++;
     }
-    if (self->input->subject.words) {
+    if (needs_subject(self, c, best)) {
         take_fitting_name(self, c, best);
         return;
     }
@@ -280,7 +298,12 @@ enum ica_status ica_naming_rank(struct ica_naming *self, struct ica_error *err)
         .tree = tree,
         .tester = ica_name_tester_new(tree, &self->scratch),
         .subjects = ica_subjects_new(tree, self->scores, input->features->n, &self->scratch),
+        .subject = input->subject,
     };
+    if (!input->subject.words && ica_phrase_judge_has_embeddings(input)) {
+        ranker.subject =
+            ica_set_subject_find(tree, input->scored.siglip, input->features->n, &self->scratch);
+    }
     if (input->captions && !are_events && ica_phrase_judge_can_encode(input)) {
         ranker.judge = ica_phrase_judge_new(self, 2 * n); /* a caption and a name per group */
     }
