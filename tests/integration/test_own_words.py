@@ -40,17 +40,13 @@ class OwnWords(Case):
         self.assertEqual((server.problems, len(server.requests)), ([], 1))
         self.assertIn(BY[1], content_of(server.requests[0])[0])
 
-    def test_names_that_sort_like_the_model_need_no_further_request(self):
-        with serving(["mugs"] * 4 + ["clocks"]) as server:
-            self.assertEqual(sizes(self.sort(self.many("mug"), server)["clusters"]), {"mugs": 60})
-        self.assertEqual(len(server.requests), 1)
-
-    def test_the_sample_shows_a_rare_kind_and_no_copies(self):
+    def test_one_sheet_shows_a_rare_kind_and_suffices_if_the_names_sort_like_the_model(self):
         photos = self.many("mug")
         shutil.copy(SAMPLES / "clock-1.jpg", photos)
         with serving(["mugs"] * 5 + ["clocks"]) as server:
             self.assertEqual(sizes(self.sort(photos, server)["clusters"]), {"mugs": 60, "clocks": 1})
-        self.assertIn("has 7 strips", content_of(server.requests[0])[0])
+        self.assertEqual(len(server.requests), 1)
+        self.assertIn("has 7 strips", content_of(server.requests[0])[0])  # no copies, and the control
 
     def test_the_model_assigns_small_groups_where_the_names_do_not_work(self):
         photos = self.many("mug", "clock")

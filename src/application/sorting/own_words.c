@@ -17,11 +17,13 @@
 #include "domain/themes/contents.h"
 
 #define SAMPLE_SIZE      ICA_SINGLES_PER_SHEET
-#define MIN_AGREEMENT    0.8 /* the share of the sample that SigLIP must sort as the model did */
 #define IMAGES_PER_GROUP 9
 #define MIN_SHEETS       3
 #define MAX_SHEETS       36
 #define MAX_TASK_BYTES   8192
+/* The share of the sample that SigLIP must sort as the model did. It errs more on the other images,
+ * which are less typical. */
+#define MIN_AGREEMENT 0.95
 
 static_assert(SAMPLE_SIZE * ICA_MAX_NAME < ICA_MAX_OPTION_LIST, "all names fit the option `into`");
 
