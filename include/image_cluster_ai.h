@@ -53,7 +53,7 @@ struct icai_engine;
 
 int icai_engine_open(struct icai_engine **out, const char *const options[], struct icai_error *err);
 
-/* After its runs, and after the last icai_result_write or icai_result_sheets of their results.
+/* After its runs, and after the last call that writes, draws or learns one of their results.
  * Accepts NULL. */
 void icai_engine_close(struct icai_engine *engine);
 
@@ -95,6 +95,11 @@ size_t icai_run_dimensions(const struct icai_run *run);
 int icai_run_embed(struct icai_run *run, float vectors[], size_t *n_failed, struct icai_error *err);
 
 struct icai_result;
+
+/* Add the images of an earlier result to an empty run of the same model, to group them in another
+ * way without embedding them again. `result` is borrowed until the run is closed. */
+int icai_run_add_result(struct icai_run *run, const struct icai_result *result,
+                        struct icai_error *err);
 
 /* Wait for the images, group and describe them. To be called once. */
 int icai_run_cluster(struct icai_run *run, struct icai_result **out, struct icai_error *err);
@@ -195,6 +200,17 @@ int icai_match_text(struct icai_engine *engine, const char *text, const char *la
                     const float vectors[], size_t n, size_t dim, double scores[], double *cutoff,
                     char **unknown_words, struct icai_error *err);
 
+/* Lay out `n` rows of `dim` numbers in the plane (t-SNE), so that similar ones lie together.
+ * `points` gets an x and a y from -1 to 1 for each. The monitor may be NULL. */
+int icai_map(const float vectors[], size_t n, size_t dim, const struct icai_monitor *monitor,
+             double points[], struct icai_error *err);
+
+/* Embed `n` texts with the installed model of that name, which needs a text encoder. With NULL,
+ * that is the engine's model if it has one, and else SigLIP. `*vectors` gets a row of `*dim`
+ * numbers for each text, not normalised, and is to be released with icai_free(). */
+int icai_embed_texts(struct icai_engine *engine, const char *model, const char *const texts[],
+                     size_t n, char **vectors, size_t *dim, struct icai_error *err);
+
 /* ---- Results ----------------------------------------------------------------------------------
  */
 
@@ -211,6 +227,21 @@ void icai_result_labels(const struct icai_result *result, int32_t labels[], doub
 /* The thumbnail of image `i` of the document's `images`, a JPEG: borrowed; NULL if there is none.
  */
 const void *icai_result_thumbnail(const struct icai_result *result, size_t i, size_t *size);
+
+/* Decode image `i` of the document's `images` again, at most `side` pixels wide and high. `rgb` has
+ * room for 3 `side`^2 bytes, and gets the rows without gaps. Fails unless the image was added by
+ * path or has a thumbnail. */
+int icai_result_pixels(const struct icai_result *result, size_t i, uint32_t side, uint8_t rgb[],
+                       uint32_t *width, uint32_t *height, struct icai_error *err);
+
+/* The embeddings in which the groups were found: `*dim` numbers for each image of the document's
+ * `images`; borrowed. NULL unless the result is from icai_run_cluster(). */
+const float *icai_result_embeddings(const struct icai_result *result, size_t *dim);
+
+/* Learn the groups of a result from icai_run_cluster(), and write the file of `--save-classifier`.
+ * `*text` is to be released with icai_free(). One thread at a time may call this for a result. */
+int icai_result_classifier(struct icai_result *result, char **text, size_t *size,
+                           struct icai_error *err);
 
 /* Write the result in a format that `--format` knows: "json" is the document that `image-cluster-ai
  * cluster` and POST /v1/cluster give, "html" a page with what thumbnails there are. `*text` is to

@@ -1029,7 +1029,7 @@ export interface components {
             dimensions: number;
             /** @description The checksum of all `numbers`. */
             sha256: string;
-            /** @description Ordered by name. */
+            /** @description The groups that it sorts into. */
             classes: {
                 /** @description Its name. */
                 name: string;
@@ -1044,6 +1044,8 @@ export interface components {
             url?: string[];
             /** @description The language of "Other photos" and of places. */
             language?: string;
+            /** @description Also describe each image. */
+            describe_images?: boolean;
             /** @description Add contact sheets to the response. It must precede the first file. */
             sheets?: boolean;
             /**
@@ -1382,6 +1384,23 @@ export interface components {
              */
             sheets?: boolean;
             /**
+             * @description Also describe each image, in `images[].description`.
+             * @default false
+             */
+            describe_images?: boolean;
+            /**
+             * @description Add a classifier of the groups to the response, as `classifier`.
+             * @default false
+             */
+            save_classifier?: boolean;
+            /** @description Sort the images into the groups of an earlier `classifier`, sent as JSON. */
+            like?: string;
+            /**
+             * @description With `like`, start groups for kinds of images that the classifier lacks.
+             * @default false
+             */
+            new_groups?: boolean;
+            /**
              * @description In an event stream, send the groups with provisional names as a `preview` event before a slower describer starts.
              * @default false
              */
@@ -1462,6 +1481,7 @@ export interface components {
             };
             /** @description Contact sheets as a `data:` URL, if the field `sheets` asked for them. A row's number is its index in `clusters`, or in `group_sizes` if that was given. */
             sheets?: string;
+            classifier?: components["schemas"]["Classifier"];
             timings: components["schemas"]["Timings"];
         };
         /** @description A heading over related clusters. */
@@ -1580,6 +1600,19 @@ export interface components {
             duplicate_set: number | null;
             /** @description The SHA-256 of the uploaded file, which identifies it regardless of name. */
             sha256: string;
+            /**
+             * @description What this image shows, if the field `describe_images` asked for it. Empty if nothing is recognised.
+             * @example red knitted turtleneck
+             */
+            description?: string;
+            /** @description The noun of `description`, in English. Like the next three, it is present only if it is sure. */
+            kind?: string;
+            /** @description The subject's colour, in English. */
+            colour?: string;
+            /** @description Its material, in English. */
+            material?: string;
+            /** @description Its pattern, in English. */
+            pattern?: string;
             /** @description What it shows, the most certain first, then `person`, `photo`, `drawing`, `document`, `screenshot`, `outdoors` or `indoors`, `day` or `night` if recognisable. Always in English; empty for models without classes. */
             tags: {
                 /**

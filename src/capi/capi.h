@@ -63,12 +63,17 @@ struct icai_run {
     struct ica_feed feed; /* supplies the images given by path */
     struct ica_like like;
     struct ica_run *run;
+    const struct icai_result *earlier; /* supplies the images instead; or NULL */
+    struct ica_scratch memory;
     size_t n_contents;   /* images that were given as bytes or features */
     size_t max_pictures; /* the most pictures that the run keeps for SigLIP */
 };
 
 struct icai_result {
     struct ica_result base;
+    struct ica_kept_features kept; /* all zero unless its groups were found among images */
+    struct ica_learnt_classes
+        classes; /* those that it was sorted by, or that were learnt from it */
     /* For sheets. The first files were given by path, and can be read again. */
     const struct ica_engine *engine; /* NULL for a result of vectors */
     char **paths;                    /* owned, as is each; relative ones start at `folder` */
@@ -76,5 +81,14 @@ struct icai_result {
     char *folder; /* owned: the working folder of the run; NULL if it had none */
     size_t max_file_bytes;
 };
+
+/* Read file number `file` of a result again, which was given by path. */
+enum ica_status ica_capi_result_read(const struct icai_result *result, size_t file,
+                                     struct ica_media_file *out,
+                                     struct ica_error *err) ICA_MUST_CHECK;
+
+/* Add the result's groups to its classes. Fails like ica_learnt_classes_add_groups(). */
+enum ica_status ica_capi_result_learn(struct icai_result *result,
+                                      struct ica_error *err) ICA_MUST_CHECK;
 
 #endif

@@ -21,7 +21,8 @@
 
 /* Options that runs accept in addition to the grouping options. */
 static const char run_options[] =
-    "recursive exclude max-images max-file-size pixels videos like save-classifier";
+    "recursive exclude max-images max-file-size pixels videos like save-classifier "
+    "new-groups describe-images";
 static const char engine_and_run_options[] = "model";
 static const char of_engines_and_vectors[] = "threads";
 /* Options that only make sense on the command line. */

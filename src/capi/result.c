@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The C API's access to a clustering result: labels, thumbnails and reports. */
+/* The C API's access to a clustering result: labels, embeddings, reports and its classifier. */
 #include <math.h>
 #include <stdlib.h>
 
@@ -8,6 +8,7 @@
 #include "base/file_io.h"
 #include "capi/capi.h"
 #include "cli/output_file.h"
+#include "exports/classifier_file.h"
 #include "program/reports.h"
 
 #define MAX_REPORT_BYTES ((size_t)8 << 30)
@@ -66,6 +67,45 @@ int icai_result_write(const struct icai_result *result, const char *format, char
     return ica_capi_finish(status, &reason, err);
 }
 
+const float *icai_result_embeddings(const struct icai_result *result, size_t *dim)
+{
+    *dim = result->kept.grouped.dim;
+    return result->kept.grouped.embeddings;
+}
+
+enum ica_status ica_capi_result_learn(struct icai_result *result, struct ica_error *err)
+{
+    if (!result->kept.grouped.embeddings) {
+        return ica_error_set(err, ICA_EINVALID,
+                             "A classifier needs groups that were found among images.");
+    }
+    const struct ica_work work = {.parallel = &result->engine->executor->parallel};
+    return ica_learnt_classes_add_groups(&result->classes, &result->base, &result->kept, work, err);
+}
+
+int icai_result_classifier(struct icai_result *result, char **text, size_t *size,
+                           struct icai_error *err)
+{
+    struct ica_error reason = {0};
+    enum ica_status status = ica_capi_result_learn(result, &reason);
+    *text = status ? NULL : ica_classifier_file_text(&result->classes);
+    *size = *text ? strlen(*text) : 0;
+    status = status || *text ? status : ica_error_nomem(&reason, "the classifier");
+    return ica_capi_finish(status, &reason, err);
+}
+
+enum ica_status ica_capi_result_read(const struct icai_result *result, size_t file,
+                                     struct ica_media_file *out, struct ica_error *err)
+{
+    const char *given = result->paths[file];
+    char *joined = *given != '/' && result->folder ? ica_file_path(result->folder, given) : NULL;
+    const char *path = joined ? joined : given;
+    out->turn = ica_media_turn(result->engine, NULL, path);
+    enum ica_status status = ica_media_read(path, out, err);
+    free(joined);
+    return status;
+}
+
 /* The files of a result, or the thumbnails of those that were not given by path. */
 struct result_files {
     struct ica_file_source base;
@@ -88,23 +128,48 @@ static enum ica_status read_file(struct ica_file_source *self, size_t file,
             &file, result->base.images, result->base.n_images, sizeof *image, compare_source);
         return ica_buffer_append(&out->content, image->thumbnail.data, image->thumbnail.size, err);
     }
-    const char *given = result->paths[file];
-    char *joined = *given != '/' && result->folder ? ica_file_path(result->folder, given) : NULL;
-    const char *path = joined ? joined : given;
-    out->turn = ica_media_turn(result->engine, NULL, path);
-    enum ica_status status = ica_media_read(path, out, err);
-    free(joined);
-    return status;
+    return ica_capi_result_read(result, file, out, err);
+}
+
+static bool has_picture(const struct icai_result *result, size_t i)
+{
+    const struct ica_result_image *images = result->base.images;
+    return result->engine && i < result->base.n_images &&
+           (images[i].source < result->n_paths || images[i].thumbnail.size > 0);
 }
 
 static bool has_pictures(const struct icai_result *result)
 {
-    bool has_all = result->engine != NULL;
-    for (size_t i = 0; i < result->base.n_images && has_all; i++) {
-        const struct ica_result_image *image = &result->base.images[i];
-        has_all = image->source < result->n_paths || image->thumbnail.size > 0;
+    size_t n = 0;
+    while (has_picture(result, n)) {
+        n++;
     }
-    return has_all;
+    return n == result->base.n_images;
+}
+
+int icai_result_pixels(const struct icai_result *result, size_t i, uint32_t side, uint8_t rgb[],
+                       uint32_t *width, uint32_t *height, struct icai_error *err)
+{
+    struct result_files files = {{read_file, result->max_file_bytes}, result};
+    struct ica_run_pictures pictures;
+    struct ica_pixels pixels = {0};
+    struct ica_error reason = {0};
+    enum ica_status status =
+        has_picture(result, i) && side > 0
+            ? ICA_OK
+            : ica_error_set(&reason, ICA_EINVALID, "The result has no picture of image %zu.", i);
+    if (!status) {
+        ica_run_pictures_init(&pictures, result->engine, &files.base, &result->base, false);
+        status = ica_pictures_get(&pictures.base, i, &(struct ica_picture_size){.max_side = side},
+                                  &pixels, &reason);
+    }
+    *width = pixels.width;
+    *height = pixels.height;
+    if (!status) {
+        memcpy(rgb, pixels.samples, (size_t)3 * pixels.width * pixels.height);
+    }
+    ica_pixels_clear(&pixels);
+    return ica_capi_finish(status, &reason, err);
 }
 
 int icai_result_sheets(const struct icai_result *result, char **jpeg, size_t *size,
@@ -145,6 +210,8 @@ void icai_result_close(struct icai_result *result)
 {
     if (result) {
         ica_result_clear(&result->base);
+        ica_kept_features_clear(&result->kept);
+        ica_scratch_clear(&result->classes.memory);
         while (result->n_paths > 0) {
             free(result->paths[--result->n_paths]);
         }

@@ -14,12 +14,16 @@
 #include "exports/sidecars.h"
 
 #define THUMBNAIL_SIDE 160
+#define MAX_SHOWN_NAME 200 /* bytes, so that the reason has room in a message */
 
 /* File source callback, for stages that need an image's file again. */
 static enum ica_status reread_file(struct ica_file_source *self, size_t file,
                                    struct ica_media_file *out, struct ica_error *err)
 {
     struct icai_run *run = (struct icai_run *)self;
+    if (run->earlier && file < run->earlier->n_paths) {
+        return ica_capi_result_read(run->earlier, file, out, err);
+    }
     return file < run->feed.n_names
                ? ica_file_source_read(&run->feed.files, file, out, err)
                : ica_error_set(err, ICA_ENOTFOUND, "Images passed as bytes are not stored.");
@@ -86,6 +90,7 @@ int icai_run_open(struct icai_run **out, struct icai_engine *engine, enum icai_p
         run->like.tables = &ica_group_list;
         status = ica_like_open(&run->like, &run->engine, &run->settings.base, &reason);
     }
+    status = status ? status : ica_classifier_save(&run->settings.base, NULL, &reason);
     if (!status) {
         status = open_run(run, purpose, &reason);
     }
@@ -142,6 +147,24 @@ int icai_run_add_image(struct icai_run *run, const char *name, const void *conte
     return ica_capi_finish(status, &reason, err);
 }
 
+int icai_run_add_result(struct icai_run *run, const struct icai_result *result,
+                        struct icai_error *err)
+{
+    struct ica_error reason = {0};
+    enum ica_status status =
+        icai_run_size(run) > 0 || strcmp(result->kept.model.weights_sha256,
+                                         run->engine.embedder->model.weights_sha256) != 0
+            ? ica_error_set(&reason, ICA_EINVALID,
+                            "The run must be empty, and have the model that embedded the result.")
+            : ica_kept_features_replay(&result->kept, &result->base, run->run, &run->memory,
+                                       &reason);
+    if (!status) {
+        run->earlier = result;
+        run->n_contents = icai_result_size(result);
+    }
+    return ica_capi_finish(status, &reason, err);
+}
+
 size_t icai_run_size(const struct icai_run *run)
 {
     return run->feed.n_names + run->n_contents;
@@ -174,7 +197,9 @@ static enum ica_status copy_row(void *context, const struct ica_run_finding *fin
         row[i] = NAN;
     }
     if (rows->n_failed++ == 0) {
-        rows->first_failure = *finding->failure;
+        (void)ica_error_set(&rows->first_failure, finding->failure->status, "%.*s: %s",
+                            (int)ica_text_cut(finding->id, MAX_SHOWN_NAME), finding->id,
+                            finding->failure->text);
     }
     return ICA_OK;
 }
@@ -193,14 +218,70 @@ static enum ica_status remember_files(const struct icai_run *run, struct icai_re
 {
     result->engine = &run->owner->ports;
     result->max_file_bytes = run->files.max_file_bytes;
-    result->folder = getcwd(NULL, 0);
-    result->paths = ica_array_new(run->feed.n_names, sizeof *result->paths);
+    const struct icai_result *earlier = run->earlier;
+    size_t n = earlier ? earlier->n_paths : run->feed.n_names;
+    result->folder = earlier && earlier->folder ? ica_text_copy(earlier->folder) : getcwd(NULL, 0);
+    result->paths = ica_array_new(n, sizeof *result->paths);
     bool has_memory = result->paths != NULL;
-    for (size_t i = 0; i < run->feed.n_names && has_memory; i++) {
-        result->paths[result->n_paths++] = ica_text_copy(run->feed.names[i]);
+    for (size_t i = 0; i < n && has_memory; i++) {
+        result->paths[result->n_paths++] =
+            ica_text_copy(earlier ? earlier->paths[i] : run->feed.names[i]);
         has_memory = result->paths[i] != NULL;
     }
     return has_memory ? ICA_OK : ica_error_nomem(err, "the list of files");
+}
+
+/* The near-duplicates were confirmed by miniatures, which a result does not keep. */
+static const int32_t *earlier_duplicates(struct icai_run *run)
+{
+    const struct ica_clustering *earlier = &run->earlier->base.clustering;
+    int32_t *sets = ica_scratch_array(&run->memory, earlier->n, sizeof *sets);
+    for (size_t row = 0; row < earlier->n && sets; row++) {
+        sets[row] = earlier->memberships[row].duplicate_set;
+    }
+    return sets;
+}
+
+/* Copy what only a decoding of the files can give. */
+static enum ica_status inherit(const struct ica_result *earlier, struct ica_result *result,
+                               struct ica_error *err)
+{
+    enum ica_status status = ICA_OK;
+    for (size_t row = 0; row < result->n_images && !status; row++) {
+        const struct ica_result_image *from = &earlier->images[row];
+        struct ica_result_image *to = &result->images[row];
+        to->quality = from->quality;
+        to->copy.look = from->copy.look;
+        to->copy.chroma = from->copy.chroma;
+        if (from->path_bytes && !to->path_bytes) {
+            to->path_bytes = ica_text_copy(from->path_bytes);
+        }
+        ica_buffer_init(&to->thumbnail, from->thumbnail.max_bytes);
+        if (from->thumbnail.size > 0) {
+            status =
+                ica_buffer_append(&to->thumbnail, from->thumbnail.data, from->thumbnail.size, err);
+        }
+    }
+    return status;
+}
+
+/* Hand the result what it needs once the run is closed, and write `save-classifier`. */
+static enum ica_status complete(struct icai_run *run, struct icai_result *result,
+                                struct ica_error *err)
+{
+    const struct ica_settings *settings = &run->settings.base;
+    ica_feed_give_skipped(&run->feed, &result->base);
+    result->classes = run->like.classes;
+    run->like.classes = (struct ica_learnt_classes){0};
+    enum ica_status status = remember_files(run, result, err);
+    if (!status && run->earlier) {
+        status = inherit(&run->earlier->base, &result->base, err);
+    }
+    if (!status && *settings->save_classifier) {
+        status = ica_capi_result_learn(result, err);
+        status = status ? status : ica_classifier_save(settings, &result->classes, err);
+    }
+    return status;
 }
 
 /* Clusters the images if `groups` is NULL; otherwise describes the given groups. */
@@ -224,15 +305,17 @@ static int finish(struct icai_run *run, const int32_t groups[], size_t n_groups,
     }
     if (!status) {
         options->clustering.hierarchy = !groups;
-        status = groups
-                     ? ica_run_finish_groups(run->run,
-                                             (struct ica_known_groups){.of = groups, .n = n_groups},
-                                             options, &result->base, &reason)
-                     : ica_run_finish(run->run, options, &result->base, &reason);
-    }
-    if (!status) {
-        ica_feed_give_skipped(&run->feed, &result->base);
-        status = remember_files(run, result, &reason);
+        const struct ica_known_groups known = {.of = groups,
+                                               .n = n_groups,
+                                               .duplicate_sets =
+                                                   run->earlier ? earlier_duplicates(run) : NULL,
+                                               .are_users = groups != NULL,
+                                               .may_merge = !groups};
+        ica_run_set_extras(run->run, (struct ica_run_extras){
+                                         .describes_images = run->settings.base.describe_images,
+                                         .kept = groups ? NULL : &result->kept});
+        status = ica_run_finish_groups(run->run, known, options, &result->base, &reason);
+        status = status ? status : complete(run, result, &reason);
     }
     if (status) {
         icai_result_close(result);
@@ -269,6 +352,7 @@ void icai_run_close(struct icai_run *run)
     if (run) {
         ica_run_close(run->run);
         ica_like_clear(&run->like);
+        ica_scratch_clear(&run->memory);
         ica_feed_clear(&run->feed);
         ica_capi_settings_clear(&run->settings);
         free(run);

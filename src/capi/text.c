@@ -1,9 +1,11 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Text search over embeddings that the caller holds. */
+/* Texts in the C API: their embeddings, and search over embeddings that the caller holds. */
 #include <math.h>
+#include <stdlib.h>
 #include <string.h>
 
 #include "application/search/text_query.h"
+#include "base/memory.h"
 #include "base/text.h"
 #include "capi/capi.h"
 
@@ -75,5 +77,37 @@ int icai_match_text(struct icai_engine *engine, const char *text, const char *la
         status = status ? status : list_unknown(&query, unknown_words, &reason);
     }
     ica_text_query_clear(&query);
+    return ica_capi_finish(status, &reason, err);
+}
+
+static enum ica_status find_text_encoder(struct icai_engine *engine, const char *name,
+                                         struct ica_text_embedder **out, struct ica_error *err)
+{
+    struct ica_embedder *embedder = engine->ports.embedder;
+    name = name || *embedder->model.text.input ? name : ICA_SIGLIP_MODEL;
+    enum ica_status status =
+        name ? ica_program_find_model(&engine->program, name, &embedder, err) : ICA_OK;
+    *out = status ? NULL : ica_model_set_text(engine->ports.models, &embedder->model);
+    return status || *out ? status
+                          : ica_error_set(err, ICA_EINVALID, "The model %s has no text encoder.",
+                                          embedder->model.name);
+}
+
+int icai_embed_texts(struct icai_engine *engine, const char *model, const char *const texts[],
+                     size_t n, char **vectors, size_t *dim, struct icai_error *err)
+{
+    struct ica_error reason = {0};
+    struct ica_text_embedder *encoder = NULL;
+    enum ica_status status = find_text_encoder(engine, model, &encoder, &reason);
+    *dim = encoder ? encoder->model.dim : 0;
+    float *rows = encoder ? ica_array_new(n, *dim * sizeof *rows) : NULL;
+    if (!status) {
+        status = rows ? ica_text_embedder_embed(encoder, n, texts, rows, &reason)
+                      : ica_error_nomem(&reason, "the embeddings");
+    }
+    if (status) {
+        free(rows);
+    }
+    *vectors = status ? NULL : (char *)rows;
     return ica_capi_finish(status, &reason, err);
 }

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Clustering and neighbour search on the caller's embeddings, without an engine. */
+/* Clustering, maps and neighbour search on the caller's embeddings, without an engine. */
 #include <stdio.h>
 #include <stdlib.h>
 
@@ -8,6 +8,7 @@
 #include "base/text.h"
 #include "capi/capi.h"
 #include "domain/clustering/neighbours/neighbour_lists.h"
+#include "domain/map/map.h"
 
 /* Add each row to the result as an image whose id is the row number. */
 static enum ica_status name_rows(struct ica_result *result, size_t n, struct ica_error *err)
@@ -54,8 +55,8 @@ static enum ica_status cluster(const struct ica_features *features,
     }
     ica_executor_destroy(executor);
     if (!status) {
-        ica_reason_write(&grouping->clustering, &result->clustering, grouping->language,
-                         result->reason);
+        ica_reason_write(&grouping->clustering, (struct ica_basis){.kind = ICA_BY_EMBEDDINGS},
+                         &result->clustering, grouping->language, result->reason);
         result->n_unused =
             ica_unused_options(&grouping->clustering, grouping->given, result->unused);
         result->granularity = grouping->clustering.granularity;
@@ -90,6 +91,32 @@ int icai_cluster_vectors(const float vectors[], size_t n, size_t dim, const char
     }
     ica_capi_settings_clear(&settings);
     *out = result;
+    return ica_capi_finish(status, &reason, err);
+}
+
+/* ---- The map --------------------------------------------------------------------------------- */
+
+int icai_map(const float vectors[], size_t n, size_t dim, const struct icai_monitor *monitor,
+             double points[], struct icai_error *err)
+{
+    static_assert(sizeof(struct ica_point) == 2 * sizeof *points, "a point is an x and a y");
+    const struct ica_features features = {.n = n, .dim = dim, .embeddings = vectors};
+    struct ica_error reason = {0};
+    struct ica_executor *executor = NULL;
+    struct ica_capi_monitor watched;
+    ica_capi_monitor_init(&watched, monitor);
+    enum ica_status status =
+        n > 0 && dim > 0 ? ica_features_check(&features, &reason)
+                         : ica_error_set(&reason, ICA_EINVALID, "There are no embeddings to map.");
+    if (!status) {
+        status =
+            ica_thread_executor_open(&executor, ica_thread_executor_default_workers(), &reason);
+    }
+    if (!status) {
+        const struct ica_work work = {&executor->parallel, &watched.base};
+        status = ica_map_lay_out(&features, work, (struct ica_point *)points, &reason);
+    }
+    ica_executor_destroy(executor);
     return ica_capi_finish(status, &reason, err);
 }
 

@@ -31,6 +31,7 @@ struct job {
     struct ica_progress progress;
     struct ica_run *run;
     struct ica_result result;
+    struct ica_kept_features kept; /* for --save-classifier */
     bool is_by_person;
 };
 
@@ -41,10 +42,10 @@ static enum ica_status settle_by_person(struct ica_settings *settings, struct ic
     const struct ica_clustering_options *clustering = &grouping->clustering;
     if (strcmp(grouping->by, ICA_BY_PERSON) != 0 || *grouping->into ||
         clustering->strategy != ICA_STRATEGY_AUTO || clustering->n_clusters > 0 ||
-        clustering->granularity != 0) {
+        clustering->granularity != 0 || *settings->save_classifier) {
         return ica_error_set(err, ICA_EINVALID,
                              "--by person cannot be used with another aspect, --into, --strategy, "
-                             "--clusters or --granularity.");
+                             "--clusters, --granularity or --save-classifier.");
     }
     grouping->by[0] = 0;
     grouping->describer = ICA_NO_DESCRIBER;
@@ -132,7 +133,12 @@ static enum ica_status run(struct job *job, const struct ica_output *output, str
         ica_cluster_run_open(&job->run, &job->engine, job->settings, thumbnail_side,
                              &job->feed.files, &job->progress.monitor, err);
     if (!status) {
+        bool learns = *job->settings->save_classifier && !job->target.is_sorted;
         ica_run_set_classes(job->run, classes_of(job));
+        ica_run_set_extras(
+            job->run, (struct ica_run_extras){.describes_images = job->settings->describe_images,
+                                              .fills_folders = *job->target.path != 0,
+                                              .kept = learns ? &job->kept : NULL});
         ica_run_expect(job->run, &grouping, ica_feed_count_images(&job->feed));
         status = ica_run_reserve(job->run, ica_feed_count_images(&job->feed), err);
         status = status ? status : ica_feed_run(&job->feed, &job->engine, job->run, err);
@@ -177,7 +183,8 @@ static enum ica_status prepare(struct job *job, struct ica_program *program,
         status = open_engine(job, program, settings, err);
         job->engine.has_siglip_stage = true;
     }
-    if (!status && (classes_of(job) || *settings->save_classifier)) {
+    status = status ? status : ica_classifier_save(settings, NULL, err);
+    if (!status && classes_of(job)) {
         status = learn(job, settings, err);
     }
     if (!status && job->target.is_sorted) {
@@ -219,6 +226,43 @@ static enum ica_status deliver(struct job *job, const struct ica_output *output,
     return status;
 }
 
+/* A sorted target has more to teach than this run's images, and has the names that the user gave
+ * its folders. */
+static enum ica_status save_target(struct job *job, struct ica_error *err)
+{
+    struct ica_settings settings = *job->settings;
+    struct ica_like target = {.examples.takeout = job->feed.takeout,
+                              .drops_numbers = job->target.is_own};
+    settings.like = job->target.path;
+    settings.max_images = ICA_MAX_IMAGES;
+    enum ica_status status = ica_like_open(&target, &job->engine, &settings, err);
+    status = status ? status : ica_like_learn(&target, &job->progress.monitor, err);
+    status = status ? status : ica_classifier_save(&settings, &target.classes, err);
+    ica_like_clear(&target);
+    return status;
+}
+
+static enum ica_status save_classifier(struct job *job, struct ica_error *err)
+{
+    const struct ica_work work = {&job->engine.executor->parallel, &ica_interrupt_monitor};
+    struct ica_learnt_classes *classes = &job->like.classes;
+    if (!*job->settings->save_classifier) {
+        return ICA_OK;
+    }
+    if (job->target.is_sorted && classes_of(job)) {
+        return ica_classifier_save(job->settings, classes, err);
+    }
+    if (job->target.is_sorted) {
+        enum ica_status status = save_target(job, err);
+        ica_progress_erase(&job->progress);
+        return status;
+    }
+    enum ica_status status =
+        ica_learnt_classes_add_groups(classes, &job->result, &job->kept, work, err);
+    return status ? ica_error_prefix(err, status, "--save-classifier: ")
+                  : ica_classifier_save(job->settings, classes, err);
+}
+
 static enum ica_status cluster(struct ica_program *program, const struct ica_settings *settings,
                                struct ica_error *err)
 {
@@ -239,6 +283,7 @@ static enum ica_status cluster(struct ica_program *program, const struct ica_set
     status = status ? status : prepare(&job, program, &settled, err);
     status = status ? status : run(&job, &output, err);
     status = status ? status : deliver(&job, &output, err);
+    status = status ? status : save_classifier(&job, err);
     if (job.feed.has_no_images && *settings->move_to && job.target.is_sorted) {
         if (!settings->quiet) { /* an inbox that was emptied is no fault */
             ica_complain("no images found, so nothing was moved");
@@ -248,6 +293,7 @@ static enum ica_status cluster(struct ica_program *program, const struct ica_set
         program->hint(program, settings);
     }
     ica_result_clear(&job.result);
+    ica_kept_features_clear(&job.kept);
     ica_sorted_target_clear(&job.target);
     ica_like_clear(&job.like);
     ica_feed_clear(&job.feed);

@@ -31,9 +31,9 @@ const struct ica_command_info ica_commands[ICA_COMMAND_COUNT] = {
      .options = {{.name = "recursive"}, {.name = "exclude"},
                  {.name = "strategy", .help = "clustering algorithm; auto needs no tuning, and "
                                               "events groups by date and place"},
-                 {.name = "by"}, {.name = "subject"}, {.name = "into"}, {.name = "like"}, {.name = "vocabulary"},
+                 {.name = "by"}, {.name = "subject"}, {.name = "into"}, {.name = "like"},
                  {.name = "clusters"}, {.name = "granularity"}, {.name = "language"},
-                 {.name = "model"},
+                 {.name = "describe-images"}, {.name = "model"},
                  {.name = "format", .help = "output format: table, json, ndjson, csv, "
                                             "csv-excel, html, coco or fiftyone"},
                  {.name = "gallery"},

@@ -16,6 +16,7 @@
 #include "cli/console.h"
 #include "cli/labels/label_tables.h"
 #include "cli/output_file.h"
+#include "cli/sorting/sorted_target.h"
 #include "exports/classifier_file.h"
 
 #define MAX_WARNINGS 20
@@ -130,7 +131,9 @@ static enum ica_status read_labels(struct ica_like *self, struct ica_error *err)
         status = read_tables(self, &dataset, images, err);
     }
     for (size_t i = 0; i < n && !status; i++) {
-        char *text = ica_text_copy_utf8(dataset.samples[i].label, strlen(dataset.samples[i].label));
+        const char *folder = dataset.samples[i].label;
+        folder = self->drops_numbers ? ica_sorted_folder_title(folder) : folder;
+        char *text = ica_text_copy_utf8(folder, strlen(folder));
         char *label = text ? ica_scratch_text(memory, text) : NULL;
         status = label ? ICA_OK : ica_error_nomem(err, "the examples");
         self->labels[files[i]] = label ? label : "";
@@ -259,10 +262,10 @@ static enum ica_status read_saved(struct ica_like *self, struct ica_error *err)
     return status;
 }
 
-/* Without `classes`, only check that they could be saved. */
-static enum ica_status save(const char *path, const struct ica_learnt_classes *classes,
-                            struct ica_error *err)
+enum ica_status ica_classifier_save(const struct ica_settings *settings,
+                                    const struct ica_learnt_classes *classes, struct ica_error *err)
 {
+    const char *path = settings->save_classifier;
     if (!*path) {
         return ICA_OK;
     }
@@ -294,9 +297,9 @@ enum ica_status ica_like_open(struct ica_like *self, const struct ica_engine *en
     status =
         status ? status
                : ica_learnt_classes_settle(&self->classes, engine, &settings->grouping.effort, err);
+    self->classes.starts_groups = settings->new_groups;
     self->settings.grouping.effort = settings->grouping.effort;
-    return status ? ica_error_prefix(err, status, "--like %.200s: ", settings->like)
-                  : save(settings->save_classifier, NULL, err);
+    return status ? ica_error_prefix(err, status, "--like %.200s: ", settings->like) : ICA_OK;
 }
 
 enum ica_status ica_like_learn(struct ica_like *self, const struct ica_monitor *monitor,
@@ -306,8 +309,7 @@ enum ica_status ica_like_learn(struct ica_like *self, const struct ica_monitor *
                                  ? ica_like_ask_collection(self, monitor, err)
                              : self->examples.first_path ? learn_folder(self, monitor, err)
                                                          : ICA_OK;
-    return status ? ica_error_prefix(err, status, "--like %.200s: ", self->settings.like)
-                  : save(self->settings.save_classifier, &self->classes, err);
+    return status ? ica_error_prefix(err, status, "--like %.200s: ", self->settings.like) : ICA_OK;
 }
 
 void ica_like_warn(struct ica_like *self)

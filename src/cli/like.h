@@ -16,6 +16,7 @@ struct ica_like {
     struct ica_feed examples;                 /* input: its `monitor` and `takeout` */
     const struct ica_group_list *tables;      /* input: reads the labels beside examples */
     struct ica_settings settings;             /* a shallow copy, for reading the examples */
+    bool drops_numbers;                       /* input: the folder "03 dogs" is the class "dogs" */
     const struct ica_engine *engine;
     struct ica_learnt_classes classes;
     const char **labels;        /* each example file's class; `classes` owns them */
@@ -32,7 +33,7 @@ enum ica_status ica_like_open(struct ica_like *self, const struct ica_engine *en
  * other way round, leave the inner one out of the outer one. */
 void ica_like_separate(struct ica_like *self, struct ica_feed *feed, char *const paths[], size_t n);
 
-/* Learn the classes, unless they were saved ones, and write --save-classifier. */
+/* Learn the classes, unless they were saved ones. */
 enum ica_status ica_like_learn(struct ica_like *self, const struct ica_monitor *monitor,
                                struct ica_error *err) ICA_MUST_CHECK;
 
@@ -40,6 +41,12 @@ enum ica_status ica_like_learn(struct ica_like *self, const struct ica_monitor *
  * the settled models. */
 enum ica_status ica_like_ask_collection(struct ica_like *self, const struct ica_monitor *monitor,
                                         struct ica_error *err) ICA_MUST_CHECK;
+
+/* Write --save-classifier, if it is given. Without `classes`, only check that they could be saved.
+ */
+enum ica_status ica_classifier_save(const struct ica_settings *settings,
+                                    const struct ica_learnt_classes *classes,
+                                    struct ica_error *err) ICA_MUST_CHECK;
 
 /* Print the warnings on stderr. */
 void ica_like_warn(struct ica_like *self);

@@ -12,6 +12,7 @@
 
 #include "application/describing/user_vocabulary.h"
 #include "application/sorting/categories.h"
+#include "application/sorting/learnt_classes.h"
 #include "base/file_io.h"
 #include "base/outside_links.h"
 #include "base/text_file.h"
@@ -358,17 +359,13 @@ static void note_given(const struct reading *reading, struct ica_grouping_option
 
 static enum ica_status check_like(const struct ica_settings *settings, struct ica_error *err)
 {
-    const struct ica_grouping_options *grouping = &settings->grouping;
-    const struct ica_clustering_options *clustering = &grouping->clustering;
-    if (*settings->save_classifier &&
-        (!*settings->like || strcmp(settings->save_classifier, settings->gallery) == 0)) {
-        return ica_error_set(err, ICA_EINVALID,
-                             "--save-classifier needs --like, and a file of its own.");
+    if (*settings->save_classifier && strcmp(settings->save_classifier, settings->gallery) == 0) {
+        return ica_error_set(err, ICA_EINVALID, "--save-classifier needs a file of its own.");
     }
-    if (*settings->like &&
-        (ica_grouping_has_categories(grouping) || clustering->strategy != ICA_STRATEGY_AUTO ||
-         clustering->n_clusters > 0 || clustering->granularity != 0 || *grouping->vocabulary ||
-         *settings->phrases || grouping->themes == ICA_THEMES_ON)) {
+    if (settings->new_groups && !*settings->like) {
+        return ica_error_set(err, ICA_EINVALID, "--new-groups needs --like.");
+    }
+    if (*settings->like && (!ica_learnt_classes_suit(&settings->grouping) || *settings->phrases)) {
         return ica_error_set(err, ICA_EINVALID,
                              "--like takes the groups and their names from the examples, so it "
                              "cannot be used with --by, --into, --strategy, --clusters, "

@@ -139,6 +139,8 @@ struct ica_settings {
     int exact_pixels;            /* bool */
     const char *like;            /* class folders, a saved classifier or a collection; "": none */
     const char *save_classifier; /* a file; "": none */
+    bool new_groups;
+    bool describe_images;
     const char *phrases;         /* a file; "": the built-in vocabulary */
     const char *own_concepts;    /* "": in the user's data folder */
     uint64_t threads;            /* 0: one per processor */

@@ -4,6 +4,7 @@
  * of contents instead. */
 #include "cli/table.h"
 
+#include <limits.h>
 #include <stdint.h>
 #include <stdlib.h>
 #include <string.h>
@@ -266,6 +267,19 @@ static void siglip_coverage(struct table *table)
     ica_write_text(table->out, ".");
 }
 
+static void image_descriptions(const struct table *table)
+{
+    const struct ica_result *result = table->result;
+    for (size_t i = 0; i < result->n_images && result->image_descriptions; i++) {
+        const char *text = result->image_descriptions[i].text;
+        char line[PATH_MAX + ICA_MAX_IMAGE_DESCRIPTION];
+        (void)snprintf(line, sizeof line, "%s: %s", result->images[i].id,
+                       *text ? text : "(unknown)");
+        ica_write_text(table->out, i == 0 ? "What each image shows:\n  " : "  ");
+        ica_write_line(table->out, line, SIZE_MAX);
+    }
+}
+
 static void foot(struct table *table, size_t n_themes, size_t n_groups)
 {
     const struct ica_result *result = table->result;
@@ -290,6 +304,7 @@ static void foot(struct table *table, size_t n_themes, size_t n_groups)
     if (!ica_reason_only_counts(&result->clustering, result->language, result->reason)) {
         ica_write_wrapped(table->out, result->reason, 0, table->console->columns);
     }
+    image_descriptions(table);
     for (size_t i = 0; i < result->suggested_by.n; i++) {
         ica_write_text(table->out, i == 0 ? "Other ways to sort them, with --by:\n  " : "  ");
         ica_write_line(table->out, result->suggested_by.items[i], SIZE_MAX);

@@ -12,6 +12,8 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "base/text.h"
+
 #define MAX_VALUES     16
 #define MAX_VALUE      96  /* bytes with the final 0 */
 #define TRUSTED_RECALL 0.9 /* below this, missed neighbours can split groups */
@@ -38,7 +40,12 @@ enum phrase {
     /* What `auto` found */
     SINGLE,
     NOTHING,
-    SORTED,
+    SORTED, /* and one more for each other basis, in their order */
+    BY_EMBEDDINGS,
+    BY_ASPECT,
+    BY_NAMES,
+    BY_EXAMPLES,
+    BY_USER,
     EMPTY_CATEGORIES,
     GUESSED_CATEGORIES,
     POOR_NAMES,
@@ -104,6 +111,21 @@ static const char *const phrases[N_PHRASES][ICA_LANGUAGE_COUNT] = {
     [SORTED] = IN("The {images} were sorted by what they show into {found}.",
                   "As {images} foram separadas pelo que mostram em {found}.",
                   "Las {images} se repartieron según lo que muestran en {found}."),
+    [BY_EMBEDDINGS] = IN("The {images} were sorted by their embeddings into {found}.",
+                         "As {images} foram separadas pelos seus vetores em {found}.",
+                         "Las {images} se repartieron según sus vectores en {found}."),
+    [BY_ASPECT] = IN("Sorting {images} by \"{aspect}\" gave {found}.",
+                     "Separar {images} por \"{aspect}\" resultou em {found}.",
+                     "Repartir {images} por \"{aspect}\" dio {found}."),
+    [BY_NAMES] = IN("Sorting {images} into your categories gave {found}.",
+                    "Separar {images} nas suas categorias resultou em {found}.",
+                    "Repartir {images} en tus categorías dio {found}."),
+    [BY_EXAMPLES] = IN("Sorting {images} like your examples gave {found}.",
+                       "Separar {images} como os seus exemplos resultou em {found}.",
+                       "Repartir {images} como tus ejemplos dio {found}."),
+    [BY_USER] = IN("The groups were given: {images} in {found}.",
+                   "Os grupos foram fornecidos: {images} em {found}.",
+                   "Los grupos ya estaban dados: {images} en {found}."),
 
     [EMPTY_CATEGORIES] = IN(" No image fits:", " Nenhuma imagem para:", " Ninguna imagen para:"),
     [GUESSED_CATEGORIES] = IN(" Only guessed:", " Apenas palpites:", " Solo conjeturas:"),
@@ -181,6 +203,7 @@ struct value {
 
 struct writer {
     const struct ica_clustering_options *options;
+    struct ica_basis basis;
     const struct ica_clustering *clustering;
     enum ica_language language;
     size_t n_values;
@@ -277,11 +300,16 @@ static void set_tally(struct writer *writer, const char *name, const struct ica_
     }
 }
 
-static enum phrase explain_auto(const struct ica_clustering *clustering)
+static enum phrase explain_auto(struct writer *writer)
 {
-    return clustering->n == 1                           ? SINGLE
-           : clustering->findings.found.n_clusters == 0 ? NOTHING
-                                                        : SORTED;
+    const struct ica_clustering *clustering = writer->clustering;
+    const struct ica_basis basis = writer->basis;
+    bool is_by_likeness = basis.kind == ICA_BY_CONTENT || basis.kind == ICA_BY_EMBEDDINGS;
+    ica_text_store(value(writer, "aspect"), MAX_VALUE, basis.aspect ? basis.aspect : "");
+    return is_by_likeness && clustering->n == 1 ? SINGLE
+           : is_by_likeness && clustering->findings.found.n_clusters == 0
+               ? NOTHING
+               : SORTED + (enum phrase)basis.kind;
 }
 
 static enum phrase explain_hdbscan(struct writer *writer)
@@ -332,7 +360,7 @@ static enum phrase explain(struct writer *writer)
 {
     switch (writer->options->strategy) {
     case ICA_STRATEGY_AUTO:
-        return explain_auto(writer->clustering);
+        return explain_auto(writer);
     case ICA_STRATEGY_AGGLOMERATIVE:
         return explain_agglomerative(writer);
     case ICA_STRATEGY_KMEANS:
@@ -427,12 +455,13 @@ void ica_reason_write_counts(size_t n_images, struct ica_tally found, enum ica_l
     (void)write_phrase(&writer, COUNTS, text, ICA_MAX_REASON);
 }
 
-void ica_reason_write(const struct ica_clustering_options *options,
+void ica_reason_write(const struct ica_clustering_options *options, struct ica_basis basis,
                       const struct ica_clustering *clustering, enum ica_language language,
                       char text[ICA_MAX_REASON])
 {
     const struct ica_findings *findings = &clustering->findings;
-    struct writer writer = {.options = options, .clustering = clustering, .language = language};
+    struct writer writer = {
+        .options = options, .basis = basis, .clustering = clustering, .language = language};
     set_found(&writer);
     size_t used = write_phrase(&writer, explain(&writer), text, ICA_MAX_REASON);
     used += write_caveat(&writer, text + used, ICA_MAX_REASON - used);

@@ -8,8 +8,21 @@
 
 #define ICA_MAX_REASON 512 /* bytes with the final 0, enough for any */
 
+/* What decided the groups, if the strategy is `auto`. All zero stands for what the images show. */
+struct ica_basis {
+    enum {
+        ICA_BY_CONTENT,
+        ICA_BY_EMBEDDINGS,
+        ICA_BY_ASPECT,
+        ICA_BY_NAMES,
+        ICA_BY_EXAMPLES,
+        ICA_BY_USER
+    } kind;
+    const char *aspect; /* as the user has typed it; borrowed */
+};
+
 /* Say what a clustering with `options` chose and why. */
-void ica_reason_write(const struct ica_clustering_options *options,
+void ica_reason_write(const struct ica_clustering_options *options, struct ica_basis basis,
                       const struct ica_clustering *clustering, enum ica_language language,
                       char text[ICA_MAX_REASON]);
 

@@ -44,6 +44,7 @@ void ica_result_clear(struct ica_result *result)
     free(result->images);
     free(result->errors);
     free(result->tags);
+    free(result->image_descriptions);
     free(result->group_ids);
     free(result->descriptions);
     free(result->node_descriptions);

@@ -100,8 +100,10 @@ struct ica_result {
     struct ica_clustering clustering;   /* rows are images[] */
     char reason[ICA_MAX_REASON];        /* explanation of the groups, in `language` */
     size_t warning_start; /* from this byte on, `reason` is a warning; 0 if it has none */
-    struct ica_criteria suggested_by;          /* from a captioning server */
-    struct ica_image_tags *tags;               /* one per image; NULL without classes */
+    struct ica_criteria suggested_by; /* from a captioning server */
+    struct ica_image_tags *tags;      /* one per image; NULL without classes */
+    /* One per image; NULL unless they were asked for. */
+    struct ica_image_description *image_descriptions;
     struct ica_description *descriptions;      /* one per cluster */
     struct ica_description *node_descriptions; /* one per node of clustering.hierarchy */
     /* For a collection: the id of each cluster's group, negative for ungrouped images. Else

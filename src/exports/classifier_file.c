@@ -13,6 +13,7 @@
 #include "support/json/json_members.h"
 
 #define FORMAT     1
+#define MAX_VALUES ((size_t)100 * ICA_MAX_LEARNT_CLASSES) /* commas in names count too */
 #define MAX_DIM    65536
 #define MAX_NUMBER 1e9F /* no sum of products with a unit vector can overflow */
 
@@ -146,10 +147,21 @@ static enum ica_status read_members(struct ica_learnt_classes *out,
     return out->memory.failed ? ica_error_nomem(file->err, "the classifier") : status;
 }
 
+/* A parsed value takes up to fifty times the bytes of its text. */
+static bool has_few_values(const char *text, size_t size)
+{
+    size_t n = 0;
+    for (size_t i = 0; i < size; i++) {
+        n += text[i] == ',' || text[i] == '[' || text[i] == '{';
+    }
+    return n <= MAX_VALUES;
+}
+
 enum ica_status ica_classifier_file_parse(struct ica_learnt_classes *out, const char *text,
                                           size_t size, struct ica_error *err)
 {
-    const struct ica_json_document file = {.root = json_loadb(text, size, 0, NULL), .err = err};
+    const struct ica_json_document file = {
+        .root = has_few_values(text, size) ? json_loadb(text, size, 0, NULL) : NULL, .err = err};
     enum ica_status status = ica_member_format(&file, FORMAT);
     status = status ? status : read_members(out, &file);
     json_decref(file.root);

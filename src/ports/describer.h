@@ -27,6 +27,7 @@ struct ica_describe_request {
     const char *subject; /* what all images show; NULL or "" if the user has not said */
     const char *task;    /* what to say of each cluster, in place of its name; or NULL */
     size_t n_images;     /* to show of each cluster; 0 for the usual number */
+    bool is_each_alone;  /* no text needs to agree with another */
     size_t *n_requests;  /* counts the run's requests to a server, which its budget limits */
 };
 

@@ -26,6 +26,7 @@ struct ica_report_options {
     /* The gallery lists these paths, each of which ends with a zero byte. May be NULL. */
     const struct ica_buffer *videos;
     const struct ica_buffer *sheets; /* a JPEG for the member `sheets` of JSON; may be NULL */
+    const char *classifier;          /* JSON for the member `classifier` of JSON; may be NULL */
     size_t n_left_out;               /* images of the result that are in none of its clusters */
 };
 

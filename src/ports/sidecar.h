@@ -39,6 +39,7 @@ struct ica_keyword_change {
     size_t n_sources;
     /* Written only if neither the sidecar nor a source names a place. May be NULL. */
     const struct ica_location *location;
+    const char *description; /* written only if they have no caption; may be NULL */
     /* A date or a position in here replaces that of the sidecar and the sources. May be NULL. */
     const struct ica_image_info *corrected;
     /* They replace the faces that an earlier change added; with NULL, those stay. A face gets no

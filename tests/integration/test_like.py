@@ -61,6 +61,37 @@ class Like(unittest.TestCase):
         self.assertEqual(self.clusters, learnt)
         self.assert_refused("--like saved", "needs the model efficientnet-lite2")
 
+    def test_any_run_sorts_the_next_delivery_and_new_kinds_get_groups(self):
+        self.groups("cluster -r sorted --save-classifier first")
+        saved = json.loads((self.home / "first").read_bytes())
+        for one in saved["classes"]:
+            one["name"] = "Time" if "clock" in one["name"] else "mushrooms"
+        (self.home / "first").write_text(json.dumps(saved), encoding="utf-8")
+        fungi = [f"mushroom-{n}" for n in (1, 2, 3, 4)]
+        self.put("new", *fungi)
+        known = {"Time": ["clock-1"], "mushrooms": ["balloon-1"]}
+        self.assertEqual(self.groups("cluster new --like first"), known | {"Other photos": fungi})
+        self.assertEqual(self.groups("cluster new --like first --new-groups --save-classifier second"), known | {"mushrooms (2)": fungi})
+        self.put("last", "mushroom-5", "clock-5")
+        self.assertEqual(self.groups("cluster last --like second"), {"Time": ["clock-5"], "mushrooms (2)": ["mushroom-5"]})
+
+    def test_a_sorted_folder_is_saved_whole_with_the_users_names(self):
+        self.groups("cluster -r sorted --copy-to out")
+        next(self.home.glob("out/*clock*")).rename(self.home / "out/07 Time")
+        self.put("more", "balloon-4")
+        self.groups("cluster more --copy-to out --save-classifier saved")
+        self.assertEqual(self.groups("cluster new --like saved")["Time"], ["clock-1"])
+
+    def test_a_dry_run_tells_of_a_mixed_folder_and_its_advice_splits_it(self):
+        self.groups("cluster -r sorted --copy-to out")
+        self.put("out/05 things", *(f"{kind}-{n}" for kind in ("mushroom", "traffic-light") for n in (1, 2, 3, 4)))
+        self.put("more", "balloon-4")
+        advice = self.program("cluster more --move-to out --dry-run").stderr
+        self.assertEqual(advice.count("holds several kinds"), 1)
+        self.assertRegex(advice, '"05 things" holds.*(mushrooms.*traffic|traffic.*mushrooms)')
+        (self.home / "out/05 things").rename(self.home / "things")
+        self.assertEqual([len(names) for names in self.groups("cluster things --move-to out").values()], [4, 4])
+
     def test_unusable_examples_are_named_and_no_example_is_sorted(self):
         self.put("sorted/empty")
         self.put("sorted", "mug-1")
@@ -94,7 +125,8 @@ class Like(unittest.TestCase):
     def test_what_cannot_work_is_refused(self):
         for option in ("--into mugs", "--by person", "--strategy kmeans", "--clusters 2"):
             self.assert_refused(f"--like sorted {option}", f"cannot be used with.* {option.split()[0]}")
-        self.assert_refused("--save-classifier saved", "needs --like")
+        self.assert_refused("--new-groups", "needs --like")
+        self.assertIn("the result has no groups", self.program("cluster new --save-classifier saved").stderr)
         self.assert_refused("--like sorted --copy-to new", "empty")
         self.assert_refused("--like new", "subfolder")
         self.assert_refused("--like missing", "No such file or folder")

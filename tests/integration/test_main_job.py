@@ -67,6 +67,10 @@ class MainJob(unittest.TestCase):
         self.assertTrue([group[:3] for group in cluster(ALL)]
                         == [group[:3] for group in cluster(ALL[::-1], "--threads", "1")])
 
+    def test_shirts_of_many_styles_are_not_named_after_one(self):
+        for photos in CLOTHING, CLOTHING[::3]:
+            self.assertEqual(max(cluster(photos), key=lambda group: group.kinds.count("shirt")).name, "shirts")
+
     def test_a_few_kinds_stay_whole(self):
         self.assertGreater(adjusted_rand_index(cluster(OBJECTS[:80])), 0.85)
 
@@ -140,7 +144,8 @@ class PlainBaselines(unittest.TestCase):
         colours = dict(line.split("\t") for line in lines if not line.startswith("#"))
         files = [f"{photo.file.parent.name}/{photo.file.name}" for photo in photo_sets.manifest("clothing")]
         groups = cluster(CLOTHING, "--by", "subject,colour")
-        self.assertTrue(all(any(group.rows <= whole.rows for whole in cluster(CLOTHING)) for group in groups))
+        n_moved = sum(min(len(group.rows - whole.rows) for whole in cluster(CLOTHING)) for group in groups)
+        self.assertLess(n_moved, 0.03 * len(CLOTHING))  # only those that are surely of another kind
         self.assertLessEqual({"black shoes", "blue dresses", "blue T-shirts"}, {group.name for group in groups})
         n_right = sum(group.name.split()[0] in colours.get(files[int(row)], "").split("|") for group in groups for row in group.rows)
         self.assertGreater(n_right / len(colours), 0.78)

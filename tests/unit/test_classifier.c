@@ -38,7 +38,7 @@ static enum ica_status sort(size_t n_classes, size_t first, size_t n)
 {
     const struct ica_features known = {.n = examples.n, .dim = DIM, .embeddings = examples.rows[0]};
     const struct ica_features unknown = {.n = n, .dim = DIM, .embeddings = fresh.rows[first]};
-    struct ica_classifier classifier;
+    struct ica_classifier classifier = {0};
     struct ica_scratch memory = {0};
     enum ica_status status =
         ica_classifier_learn(&classifier, &(struct ica_classifier_images){.features = &known},

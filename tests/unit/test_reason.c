@@ -22,7 +22,7 @@ static void check(const struct example *examples, size_t n_examples)
     for (size_t i = 0; i < n_examples; i++) {
         for (size_t language = 0; language < ICA_LANGUAGE_COUNT; language++) {
             char text[ICA_MAX_REASON];
-            ica_reason_write(&examples[i].options, &examples[i].clustering,
+            ica_reason_write(&examples[i].options, (struct ica_basis){0}, &examples[i].clustering,
                              (enum ica_language)language, text);
             assert_string_equal(text, examples[i].texts[language]);
         }
@@ -53,6 +53,20 @@ static void test_auto(void **state)
           "grupo."}},
     };
     check(examples, ICA_ARRAY_LEN(examples));
+}
+
+static void test_the_basis_is_named(void **state)
+{
+    (void)state;
+    const struct ica_clustering_options options = {.strategy = ICA_STRATEGY_AUTO};
+    const struct ica_clustering one = {.n = 1, .findings = {.found = {1, 0}}};
+    char text[ICA_MAX_REASON];
+    ica_reason_write(&options, (struct ica_basis){ICA_BY_ASPECT, "colour"}, &one, ICA_LANGUAGE_EN,
+                     text);
+    assert_string_equal(text, "Sorting 1 image by \"colour\" gave 1 group.");
+    ica_reason_write(&options, (struct ica_basis){.kind = ICA_BY_EXAMPLES}, &one, ICA_LANGUAGE_PT,
+                     text);
+    assert_string_equal(text, "Separar 1 imagem como os seus exemplos resultou em 1 grupo.");
 }
 
 static void test_hdbscan(void **state)
@@ -222,7 +236,8 @@ static void test_the_longest_fit(void **state)
         clustering.neighbours.approximate = strategy == ICA_STRATEGY_HDBSCAN;
         for (int language = 0; language < ICA_LANGUAGE_COUNT; language++) {
             char text[ICA_MAX_REASON];
-            ica_reason_write(&options, &clustering, (enum ica_language)language, text);
+            ica_reason_write(&options, (struct ica_basis){0}, &clustering,
+                             (enum ica_language)language, text);
             size_t length = strlen(text);
             assert_true(length + 1 < sizeof text && text[length - 1] == '.');
             assert_true(ica_text_is_utf8(text, length));
@@ -237,6 +252,7 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(test_auto),
+        cmocka_unit_test(test_the_basis_is_named),
         cmocka_unit_test(test_hdbscan),
         cmocka_unit_test(test_a_number_of_groups),
         cmocka_unit_test(test_events),

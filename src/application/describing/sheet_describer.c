@@ -186,7 +186,7 @@ static enum ica_status write_prompt(const struct work *work, struct sheet *sheet
     ica_buffer_init(out, MAX_PROMPT_BYTES);
     enum ica_status status = append_layout(work, sheet, out, err);
     status = status ? status : append_task(work, out, err);
-    status = status ? status : append_names_in_use(work, out, err);
+    status = status || work->request->is_each_alone ? status : append_names_in_use(work, out, err);
     return status ? status
                   : ica_buffer_printf(
                         out, err,

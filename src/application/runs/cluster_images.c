@@ -2,6 +2,8 @@
 /* The main job: embed the images, group them, and describe the groups. */
 #include "application/runs/cluster_images.h"
 
+#include "application/runs/kept_features.h"
+#include "application/runs/run_state.h"
 #include "application/runs/run_steps.h"
 #include "application/sorting/own_words.h"
 
@@ -14,6 +16,12 @@ enum ica_status ica_run_finish_groups(struct ica_run *run, struct ica_known_grou
     enum ica_status status = ica_run_embed_images(run, options, &images, result, err);
     status = status ? status : ica_run_group(run, &images, &origin, result, err);
     status = status ? status : ica_run_describe(run, &images, &origin, result, err);
+    if (!status && run->extras.describes_images) {
+        status = ica_run_describe_images(run, &images, result, err);
+    }
+    if (!status && run->extras.kept) {
+        status = ica_kept_features_take(run->extras.kept, &run->vectors, &images, err);
+    }
     ica_clustering_clear(&origin.subjects);
     ica_embedded_images_clear(&images);
     if (status) {

@@ -13,6 +13,7 @@ struct ica_known_groups {
     const int32_t *duplicate_sets; /* those of struct ica_features; may be NULL */
     /* Per group, what the describer has called it before, or NULL; may be NULL itself. */
     const char *const *captions;
+    bool are_users; /* the user has made them, and not the program */
     bool may_merge; /* a describer may merge those that it finds to be the same */
 };
 

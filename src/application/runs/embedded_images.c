@@ -47,6 +47,7 @@ enum ica_status ica_run_embed_images(struct ica_run *run,
     const struct ica_engine *engine = &run->context.engine;
     out->requested = options;
     out->options = *options;
+    out->fills_folders = run->extras.fills_folders;
     enum ica_status status = ica_engine_settle_options(engine, &out->options, &out->describer, err);
     status = status ? status : ica_run_collect(run, &out->features, result, err);
     if (!status && run->facts.add) {

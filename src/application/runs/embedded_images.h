@@ -12,6 +12,7 @@ struct ica_embedded_images {
     const struct ica_grouping_options *requested; /* borrowed */
     struct ica_grouping_options options; /* the same, with the effort that `auto` stands for */
     struct ica_describer_choice describer;
+    bool fills_folders;
     struct ica_run_features features;
     /* Later steps let SigLIP embed further images, and compute the scores when they need them. */
     struct ica_run_scores scores;

@@ -120,6 +120,14 @@ bool ica_grouping_has_categories(const struct ica_grouping_options *grouping)
     return *grouping->into || (*grouping->by && strcmp(grouping->by, "subject") != 0);
 }
 
+struct ica_basis ica_grouping_basis(const struct ica_grouping_options *grouping)
+{
+    return (struct ica_basis){*grouping->into                         ? ICA_BY_NAMES
+                              : ica_grouping_has_categories(grouping) ? ICA_BY_ASPECT
+                                                                      : ICA_BY_CONTENT,
+                              grouping->by};
+}
+
 bool ica_grouping_has_own_words(const struct ica_grouping_options *grouping)
 {
     return !ica_option_list_has_only(grouping->by, criteria);

@@ -7,6 +7,7 @@
 #include "domain/clustering/clustering_options.h"
 #include "domain/description/description.h"
 #include "domain/description/words/language.h"
+#include "domain/reason.h"
 
 /* The values of the option `describer`, beside the names of the engine's describers: */
 #define ICA_CONCEPTS_DESCRIBER  "concepts"
@@ -68,6 +69,9 @@ size_t ica_n_grouping_options(void);
 
 /* Whether the groups are the user's own categories, or the values of an aspect such as colour. */
 bool ica_grouping_has_categories(const struct ica_grouping_options *grouping);
+
+/* What decides the groups, unless examples or the user do. It borrows from `grouping`. */
+struct ica_basis ica_grouping_basis(const struct ica_grouping_options *grouping);
 
 /* Whether `by` is no list of aspects, so that a captioning server must choose the categories. */
 bool ica_grouping_has_own_words(const struct ica_grouping_options *grouping);

@@ -308,6 +308,11 @@ void ica_run_set_siglip_store(struct ica_run *run, struct ica_siglip_store store
     run->siglip_store = store;
 }
 
+void ica_run_set_extras(struct ica_run *run, struct ica_run_extras extras)
+{
+    run->extras = extras;
+}
+
 void ica_run_set_classes(struct ica_run *run, const struct ica_learnt_classes *classes)
 {
     run->classes = classes;

@@ -188,6 +188,17 @@ struct ica_learnt_classes; /* learnt_classes.h */
 /* Make ica_run_finish() sort into these classes, which are borrowed until the run is closed. */
 void ica_run_set_classes(struct ica_run *run, const struct ica_learnt_classes *classes);
 
+struct ica_kept_features; /* kept_features.h */
+
+/* What ica_run_finish() does beside finding and naming groups. */
+struct ica_run_extras {
+    bool describes_images;
+    bool fills_folders;             /* which later images will join */
+    struct ica_kept_features *kept; /* all zero, to be filled; or NULL */
+};
+
+void ica_run_set_extras(struct ica_run *run, struct ica_run_extras extras);
+
 /* Call only from the run's thread, which includes its monitor. */
 struct ica_run_counts ica_run_counts(const struct ica_run *run);
 

@@ -1,34 +1,41 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Asks the describer about a run's groups, and merges those that it finds to be the same. */
+/* Asks the describer about a run's groups or images, and merges the groups that it finds to be the
+ * same. */
 #include <string.h>
 
 #include "application/runs/run_steps.h"
+#include "base/log.h"
 #include "base/text.h"
 #include "domain/caption/caption_text.h"
 #include "domain/clustering/likeness.h"
 #include "domain/vectors/dot.h"
 
-/* If the describer fails, each caption that is still empty has the reason. */
-static enum ica_status ask(struct ica_embedded_images *images,
-                           const struct ica_clustering *clustering, struct ica_error *err)
+struct ica_describe_request ica_run_request(struct ica_embedded_images *images,
+                                            const struct ica_clustering *clustering,
+                                            size_t n_images, const char *task)
 {
-    const struct ica_describe_request request = {
-        .features = &images->features.view,
-        .clustering = clustering,
-        .language = images->options.language,
-        .pictures = images->scores.pictures,
-        .subject = images->options.subject,
-        .n_requests = &images->n_requests,
-    };
+    return (struct ica_describe_request){.features = &images->features.view,
+                                         .clustering = clustering,
+                                         .language = images->options.language,
+                                         .pictures = images->scores.pictures,
+                                         .subject = images->options.subject,
+                                         .task = task,
+                                         .n_images = n_images,
+                                         .n_requests = &images->n_requests};
+}
+
+/* If the describer fails, each caption that is still empty has the reason. */
+static enum ica_status ask(struct ica_embedded_images *images, struct ica_describe_request request,
+                           struct ica_group_caption captions[], struct ica_error *err)
+{
     struct ica_error failure = {0};
-    enum ica_status status =
-        ica_describer_describe(images->describer.describer, &request, images->scores.work.monitor,
-                               images->captions, &failure);
+    enum ica_status status = ica_describer_describe(
+        images->describer.describer, &request, images->scores.work.monitor, captions, &failure);
     if (status == ICA_ECANCELLED || status == ICA_ENOMEM) {
         return ica_error_set(err, status, "%s", failure.text);
     }
-    for (size_t c = 0; c < clustering->n_clusters && status; c++) {
-        struct ica_group_caption *caption = &images->captions[c];
+    for (size_t c = 0; c < request.clustering->n_clusters && status; c++) {
+        struct ica_group_caption *caption = &captions[c];
         ica_text_store(caption->note, sizeof caption->note, *caption->text ? "" : failure.text);
     }
     return ICA_OK;
@@ -149,7 +156,8 @@ enum ica_status ica_run_caption(struct ica_embedded_images *images, struct ica_k
             ica_text_store(images->captions[c].text, ICA_MAX_DESCRIPTION, known.captions[group]);
         }
     }
-    enum ica_status status = ask(images, clustering, err);
+    enum ica_status status =
+        ask(images, ica_run_request(images, clustering, 0, NULL), images->captions, err);
     if (status || !may_merge) {
         return status;
     }
@@ -157,4 +165,68 @@ enum ica_status ica_run_caption(struct ica_embedded_images *images, struct ica_k
     status = firsts ? doubt_namesakes(images, clustering, firsts, err)
                     : ica_error_nomem(err, "the captions");
     return status ? status : merge(images, clustering, firsts, err);
+}
+
+/* ---- Single images ---- */
+
+static const char image_task[] =
+    "Give each image a title in {language}, as a catalogue would: a noun phrase of two to eight "
+    "words, in lower case except for proper names. Say what its main subject is, with its colour, "
+    "material and pattern where they are plain to see. Ignore the background. Say nothing about "
+    "any person, such as who they are or their age, gender or origin.";
+
+/* The attributes are SigLIP's, and must not contradict the server. Only English can be compared. */
+static void take_title(struct ica_image_description *out, const char *title,
+                       enum ica_language language)
+{
+    ica_text_store(out->text, sizeof out->text, title);
+    for (size_t i = 0; i < ICA_N_ATTRIBUTES && language == ICA_LANGUAGE_EN; i++) {
+        if (!strcasestr(title, out->attributes[i])) {
+            *out->attributes[i] = '\0';
+        }
+    }
+}
+
+enum ica_status ica_run_caption_images(struct ica_embedded_images *images,
+                                       struct ica_result *result, struct ica_error *err)
+{
+    const struct ica_describer *describer = images->describer.describer;
+    if (!describer || !describer->ops->compares_groups) {
+        return ICA_OK;
+    }
+    struct ica_scratch *scratch = &images->scores.scratch;
+    struct ica_clustering singles = {
+        .n = result->n_images,
+        .clusters = ica_scratch_array(scratch, result->n_images, sizeof *singles.clusters)};
+    struct ica_group_caption *titles = ica_scratch_array(scratch, result->n_images, sizeof *titles);
+    if (!titles) {
+        return ica_error_nomem(err, "the descriptions");
+    }
+    for (size_t c = 0; c < result->clustering.n_clusters; c++) {
+        const struct ica_cluster *group = &result->clustering.clusters[c];
+        for (size_t *row = group->members; row < group->members + group->n_members; row++) {
+            if (!result->image_descriptions[*row].is_delicate) {
+                singles.clusters[singles.n_clusters++] =
+                    (struct ica_cluster){.members = row, .n_members = 1, .medoid = *row};
+            }
+        }
+    }
+    struct ica_describe_request request = ica_run_request(images, &singles, 1, image_task);
+    request.is_each_alone = true;
+    enum ica_status status = singles.n_clusters > 0 ? ask(images, request, titles, err) : ICA_OK;
+    const char *note = "";
+    size_t n_left = 0;
+    for (size_t c = 0; c < singles.n_clusters && !status; c++) {
+        if (*titles[c].text) {
+            take_title(&result->image_descriptions[singles.clusters[c].medoid], titles[c].text,
+                       request.language);
+        } else {
+            note = n_left++ == 0 ? titles[c].note : note;
+        }
+    }
+    if (n_left > 0) {
+        ica_log(ICA_LOG_WARNING, "words", "%zu of %zu images keep their built-in description. %s",
+                n_left, result->n_images, note);
+    }
+    return status;
 }

@@ -12,6 +12,7 @@
 #include "domain/clustering/auto/visual_groups.h"
 #include "domain/description/division.h"
 #include "domain/themes/classification.h"
+#include "domain/themes/strangers.h"
 #include "domain/themes/subjects.h"
 
 #define GUESS_CONFIDENCE 0.8 /* a category whose members have less, on average, is a guess */
@@ -117,6 +118,35 @@ static void take_subjects(const struct job *job, struct level *level)
     }
 }
 
+/* A colour is put before the group's noun, which must then be true of each image: a skirt among
+ * shorts would become "black shorts". */
+static enum ica_status move_strangers(struct job *job, const struct ica_clustering_options *options,
+                                      struct ica_error *err)
+{
+    struct ica_run_scores *scores = &job->images->scores;
+    const struct ica_theme_label *labels = scores->rows.theme_labels;
+    struct ica_theme_label *kept = ica_scratch_array(&scores->scratch, job->n, sizeof *kept);
+    int32_t *groups = ica_scratch_array(&scores->scratch, job->n, sizeof *groups);
+    enum ica_status status = ica_run_scores_update(scores, err);
+    if (status || !scores->rows.scores) {
+        return status;
+    }
+    size_t n_groups = ica_strangers_move(scores->rows.tree, scores->scores, &job->subjects, groups,
+                                         &scores->scratch);
+    if (scores->scratch.failed) {
+        return ica_error_nomem(err, "the groups");
+    }
+    for (size_t row = 0; row < job->n && labels; row++) {
+        kept[row] = labels[row];
+        kept[row].is_visual |= groups[row] != job->subjects.memberships[row].cluster;
+    }
+    scores->rows.theme_labels = labels ? kept : NULL;
+    scores->rows.sorted_sizes = NULL; /* a group that has grown is no coarser cut */
+    ica_clustering_clear(&job->subjects);
+    return ica_clustering_of_groups(scores->features, groups, n_groups, options, scores->work,
+                                    &job->subjects, err);
+}
+
 /* They are a level of their own, and give colours their nouns once SigLIP has seen the images. */
 static enum ica_status find_subjects(struct job *job, struct ica_error *err)
 {
@@ -135,10 +165,10 @@ static enum ica_status find_subjects(struct job *job, struct ica_error *err)
     if (!subjects && !colours) {
         return ICA_OK;
     }
-    enum ica_status status =
-        has_other_model(job)
-            ? ica_clustering_run(scores->features, &options, scores->work, &job->subjects, err)
-            : ica_run_find_default_groups(job->images, &options, &job->subjects, err);
+    enum ica_status status = ica_run_cluster(job->images, &options, &job->subjects, err);
+    if (!status && subjects && colours) {
+        status = move_strangers(job, &options, err);
+    }
     if (!status && subjects) {
         take_subjects(job, subjects);
     }
@@ -317,7 +347,8 @@ static void report_doubts(const struct job *job, struct ica_result *result)
 {
     const struct ica_grouping_options *options = &job->images->options;
     const char *names[ICA_MAX_CATEGORIES];
-    ica_reason_write(&options->clustering, &result->clustering, options->language, result->reason);
+    ica_reason_write(&options->clustering, ica_grouping_basis(options), &result->clustering,
+                     options->language, result->reason);
     size_t start = strlen(result->reason);
     size_t n = find_doubts(job, ICA_CATEGORY_EMPTY, names);
     ica_reason_add_categories(ICA_CATEGORY_EMPTY, names, n, options->language, result->reason);

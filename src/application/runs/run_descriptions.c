@@ -8,6 +8,7 @@
 #include "application/describing/phrase_vectors.h"
 #include "application/runs/run_state.h"
 #include "application/runs/run_steps.h"
+#include "application/sorting/learnt_classes.h"
 #include "application/sorting/own_words.h"
 #include "base/memory.h"
 #include "base/text.h"
@@ -149,6 +150,28 @@ static enum ica_status read_subject(const struct ica_embedded_images *images,
     return status;
 }
 
+/* Without a describer, the input gets no tree. */
+static enum ica_status prepare_naming(struct ica_embedded_images *images,
+                                      enum ica_describer_kind kind,
+                                      const struct ica_clustering *clustering,
+                                      struct ica_naming_input *out, struct ica_error *err)
+{
+    *out = (struct ica_naming_input){.features = &images->features.view,
+                                     .colours = images->features.colours,
+                                     .clustering = clustering,
+                                     .own = &images->own_concepts,
+                                     .captions = images->captions,
+                                     .language = images->options.language,
+                                     .is_for_folders = images->fills_folders};
+    if (kind == ICA_DESCRIBER_NONE) {
+        return ICA_OK;
+    }
+    enum ica_status status = ica_run_scores_update(&images->scores, err);
+    out->scored = images->scores.rows;
+    status = status ? status : complete_scores(&images->scores, kind, out, err);
+    return status ? status : read_subject(images, out, err);
+}
+
 static enum ica_status write_texts(struct ica_embedded_images *images,
                                    struct ica_describer_choice choice, struct ica_result *result,
                                    struct ica_error *err)
@@ -157,21 +180,10 @@ static enum ica_status write_texts(struct ica_embedded_images *images,
     struct ica_phrase_encoder encoder = {.text = find_text_encoder(images),
                                          .cache = scores->engine->name_cache,
                                          .work.parallel = scores->work.parallel};
-    struct ica_naming_input input = {.features = &images->features.view,
-                                     .colours = images->features.colours,
-                                     .clustering = &result->clustering,
-                                     .own = &images->own_concepts,
-                                     .captions = images->captions,
-                                     .language = images->options.language};
-    enum ica_status status = ICA_OK;
-    if (choice.kind != ICA_DESCRIBER_NONE) {
-        status = ica_run_scores_update(scores, err);
-        input.scored = scores->rows;
-        input.scored.phrases =
-            (struct ica_phrase_source){encoder.text ? embed_phrases : NULL, &encoder};
-        status = status ? status : complete_scores(scores, choice.kind, &input, err);
-        status = status ? status : read_subject(images, &input, err);
-    }
+    struct ica_naming_input input;
+    enum ica_status status = prepare_naming(images, choice.kind, &result->clustering, &input, err);
+    input.scored.phrases =
+        (struct ica_phrase_source){encoder.text ? embed_phrases : NULL, &encoder};
     (void)snprintf(result->describer, sizeof result->describer, "%s", choice.name);
     result->language = images->options.language;
     return status ? status : ica_describe_result(&input, scores->work.monitor, result, err);
@@ -210,6 +222,44 @@ static enum ica_status add_subjects(struct ica_embedded_images *images,
     free(named.node_descriptions);
     return status ? status
                   : ica_texts_number(result->descriptions, result->clustering.n_clusters, err);
+}
+
+/* Name the groups that were started beside the classes, and keep their names from being a class's.
+ */
+static enum ica_status name_new_groups(const struct ica_learnt_classes *classes,
+                                       struct ica_embedded_images *images,
+                                       struct ica_result *result, struct ica_error *err)
+{
+    size_t n_classes = classes->classifier.n_classes;
+    size_t n = result->clustering.n_clusters;
+    struct ica_description *texts =
+        ica_scratch_array(&images->scores.scratch, n_classes + n, sizeof *texts);
+    if (!texts) {
+        return ica_error_nomem(err, "the descriptions");
+    }
+    struct ica_result named = {.n_images = result->n_images, .clustering = result->clustering};
+    enum ica_status status =
+        images->describer.kind == ICA_DESCRIBER_CAPTIONS
+            ? ica_run_caption(images, (struct ica_known_groups){0}, false, &named, err)
+            : ICA_OK;
+    status = status ? status : write_texts(images, images->describer, &named, err);
+    for (size_t c = 0; c < n_classes; c++) {
+        ica_text_store(texts[c].text, sizeof texts[c].text, classes->names[c]);
+    }
+    for (size_t c = 0; c < n && !status; c++) {
+        if (!*result->descriptions[c].text) {
+            texts[n_classes + c] = named.descriptions[c];
+        }
+    }
+    status = status ? status : ica_texts_number(texts, n_classes + n, err);
+    for (size_t c = 0; c < n && !status; c++) {
+        if (!*result->descriptions[c].text) {
+            result->descriptions[c] = texts[n_classes + c];
+        }
+    }
+    free(named.descriptions);
+    free(named.node_descriptions);
+    return status;
 }
 
 /* Where the model has classes, and the engine words for them. */
@@ -260,7 +310,11 @@ static enum ica_status name_groups(const struct ica_run *run, struct ica_embedde
         (void)snprintf(result->describer, sizeof result->describer, "%s",
                        is_cascade ? ICA_CASCADE_DESCRIBER : ICA_CONCEPTS_DESCRIBER);
         result->language = images->options.language;
-        status = origin->subjects.n > 0 ? add_subjects(images, origin, result, err) : ICA_OK;
+        if (origin->subjects.n > 0) {
+            status = add_subjects(images, origin, result, err);
+        } else if (run->classes && run->classes->starts_groups) {
+            status = name_new_groups(run->classes, images, result, err);
+        }
         return status ? status : add_notes_and_covers(&images->scores, result, err);
     }
     bool needs_captions = kind == ICA_DESCRIBER_CAPTIONS && !images->captions;
@@ -306,5 +360,38 @@ enum ica_status ica_run_describe(const struct ica_run *run, struct ica_embedded_
     if (!origin->known.of) {
         result->siglip.n_skipped = count_skipped(*engine, *images->requested, result);
     }
+    return status;
+}
+
+/* Some ways of grouping let SigLIP see only a sample, or use only the everyday names. */
+static enum ica_status score_each_image(struct ica_run_scores *scores, struct ica_error *err)
+{
+    struct ica_vocabulary_source *vocabulary = scores->engine->vocabulary;
+    enum ica_status status = ica_run_scores_embed_doubtful(scores, err);
+    if (status || !scores->rows.tree || scores->rows.tree->n_facets > 0 ||
+        ica_run_scores_count_seen(scores) == 0) {
+        return status;
+    }
+    scores->is_stale = true;
+    return vocabulary->ops->get_name_tree(vocabulary, true, &scores->rows.tree, err);
+}
+
+enum ica_status ica_run_describe_images(const struct ica_run *run,
+                                        struct ica_embedded_images *images,
+                                        struct ica_result *result, struct ica_error *err)
+{
+    struct ica_naming_input input;
+    enum ica_describer_kind kind = images->describer.kind;
+    result->image_descriptions =
+        ica_array_new(result->n_images, sizeof *result->image_descriptions);
+    enum ica_status status = result->image_descriptions ? score_each_image(&images->scores, err)
+                                                        : ica_error_nomem(err, "the descriptions");
+    kind = kind == ICA_DESCRIBER_NONE ? ICA_DESCRIBER_CONCEPTS : kind;
+    status = status ? status : prepare_naming(images, kind, &result->clustering, &input, err);
+    status = status ? status
+                    : ica_describe_images(&input, run->monitor, result->image_descriptions, err);
+    status = status ? status : ica_run_caption_images(images, result, err);
+    note_describing_time(run, &result->timings);
+    result->siglip.n_seen = ica_run_scores_coverage(&images->scores).n_seen;
     return status;
 }

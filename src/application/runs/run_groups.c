@@ -25,7 +25,6 @@ static enum ica_status adopt_groups(struct ica_known_groups known,
     for (size_t row = 0; row < result->n_images; row++) {
         of_rows[row] = known.of[result->images[row].source];
     }
-    features->view.duplicate_sets = known.duplicate_sets;
     enum ica_status status = ica_clustering_of_groups(&features->view, of_rows, known.n, options,
                                                       work, &result->clustering, err);
     free(of_rows);
@@ -38,6 +37,7 @@ static enum ica_status divide(const struct ica_run *run, struct ica_embedded_ima
 {
     const struct ica_clustering_options *options = &images->options.clustering;
     const struct ica_run_scores *scores = &images->scores;
+    images->features.view.duplicate_sets = origin->known.duplicate_sets;
     if (origin->known.of) {
         return adopt_groups(origin->known, options, scores->work, &images->features, result, err);
     }
@@ -50,12 +50,8 @@ static enum ica_status divide(const struct ica_run *run, struct ica_embedded_ima
     if (ica_grouping_has_categories(&images->options)) {
         return ica_run_classify(images, origin, result, err);
     }
-    if (options->strategy == ICA_STRATEGY_AUTO &&
-        (scores->is_default_model || scores->is_siglip_model)) {
-        origin->is_default = true;
-        return ica_run_find_default_groups(images, options, &result->clustering, err);
-    }
-    return ica_clustering_run(scores->features, options, scores->work, &result->clustering, err);
+    origin->is_default = ica_run_has_default_groups(images);
+    return ica_run_cluster(images, options, &result->clustering, err);
 }
 
 /* Not if the user has fixed the number of groups, their members, or the categories, which have
@@ -119,7 +115,11 @@ enum ica_status ica_run_group(const struct ica_run *run, struct ica_embedded_ima
     result->duplicate_threshold = options->clustering.duplicate_threshold;
     status = status ? status : compare_copies(run, &images->features, result, err);
     if (!status && !*result->reason) {
-        ica_reason_write(&options->clustering, &result->clustering, options->language,
+        struct ica_basis basis = ica_grouping_basis(options);
+        basis.kind = run->classes              ? ICA_BY_EXAMPLES
+                     : origin->known.are_users ? ICA_BY_USER
+                                               : basis.kind;
+        ica_reason_write(&options->clustering, basis, &result->clustering, options->language,
                          result->reason);
     }
     return status;

@@ -14,6 +14,7 @@ struct ica_run {
     struct ica_run_fact_source facts;
     struct ica_siglip_store siglip_store;
     const struct ica_learnt_classes *classes; /* may be NULL */
+    struct ica_run_extras extras;
     struct ica_task_queue *lane;
     double started_s;
     bool has_loaded_model;

@@ -31,12 +31,14 @@ enum ica_status ica_run_group(const struct ica_run *run, struct ica_embedded_ima
                               struct ica_group_origin *origin, struct ica_result *result,
                               struct ica_error *err) ICA_MUST_CHECK;
 
-/* The default's groups (default_groups.c), in the all-zero `*out`. The run's model must be the
- * default one or SigLIP. Fails likewise. To be called once. */
-enum ica_status ica_run_find_default_groups(struct ica_embedded_images *images,
-                                            const struct ica_clustering_options *options,
-                                            struct ica_clustering *out,
-                                            struct ica_error *err) ICA_MUST_CHECK;
+/* Whether the strategy is `auto`, and the model is the default one or SigLIP. */
+bool ica_run_has_default_groups(const struct ica_embedded_images *images);
+
+/* The default's groups (default_groups.c) if the run has those, else those of the strategy alone,
+ * in the all-zero `*out`. Fails likewise. To be called once. */
+enum ica_status ica_run_cluster(struct ica_embedded_images *images,
+                                const struct ica_clustering_options *options,
+                                struct ica_clustering *out, struct ica_error *err) ICA_MUST_CHECK;
 
 /* The groups of the options `by` and `into` (run_categories.c). Also fails like
  * ica_category_levels_read(). */
@@ -44,11 +46,22 @@ enum ica_status ica_run_classify(struct ica_embedded_images *images,
                                  struct ica_group_origin *origin, struct ica_result *result,
                                  struct ica_error *err) ICA_MUST_CHECK;
 
+/* A request about these clusters of the run; the describer's port explains the last arguments. */
+struct ica_describe_request ica_run_request(struct ica_embedded_images *images,
+                                            const struct ica_clustering *clustering,
+                                            size_t n_images, const char *task);
+
 /* Let the describer fill `images->captions` (run_captions.c). With `may_merge`, groups with the
  * same caption become one, unless they are clearly different. ICA_ECANCELLED, ICA_ENOMEM. */
 enum ica_status ica_run_caption(struct ica_embedded_images *images, struct ica_known_groups known,
                                 bool may_merge, struct ica_result *result,
                                 struct ica_error *err) ICA_MUST_CHECK;
+
+/* Let a captioning server rewrite the descriptions of the images that are not delicate. Where it
+ * fails, they stay. ICA_ECANCELLED, ICA_ENOMEM. */
+enum ica_status ica_run_caption_images(struct ica_embedded_images *images,
+                                       struct ica_result *result,
+                                       struct ica_error *err) ICA_MUST_CHECK;
 
 /* ---- Step 3: describe (run_descriptions.c) ---- */
 
@@ -57,6 +70,12 @@ enum ica_status ica_run_caption(struct ica_embedded_images *images, struct ica_k
 enum ica_status ica_run_describe(const struct ica_run *run, struct ica_embedded_images *images,
                                  const struct ica_group_origin *origin, struct ica_result *result,
                                  struct ica_error *err) ICA_MUST_CHECK;
+
+/* Then give each image a description of its own. Fails likewise. */
+enum ica_status ica_run_describe_images(const struct ica_run *run,
+                                        struct ica_embedded_images *images,
+                                        struct ica_result *result,
+                                        struct ica_error *err) ICA_MUST_CHECK;
 
 /* ---- Quality (run_quality.c) ---- */
 

@@ -8,14 +8,20 @@
  * folder only if it is like the examples, and a new folder is only for images of one kind. */
 #include "application/sorting/folder_choice.h"
 
+#include <math.h>
+#include <stdlib.h>
 #include <string.h>
 
 #include "application/runs/run_steps.h"
 #include "base/memory.h"
+#include "base/text.h"
 #include "domain/agreement/classifier.h"
 #include "domain/clustering/likeness.h"
+#include "domain/vectors/dot.h"
 
 #define LARGE_PART 0.3 /* chosen on the sets of bench/quality.md */
+#define KIND_SHARE 0.2 /* of a folder, for a kind that deserves its own */
+#define MIN_KIND   3   /* images */
 
 struct choice {
     struct ica_run_scores *scores;
@@ -115,7 +121,7 @@ static enum ica_status classify(const struct choice *self, struct ica_error *err
         images.siglip_dim = siglip->dim;
         images.metric = siglip->metric;
     }
-    struct ica_classifier classifier;
+    struct ica_classifier classifier = {0};
     enum ica_status status = ica_classifier_learn(&classifier, &images, labels, n_classes,
                                                   scores->work, &scores->scratch, err);
     status = status ? status
@@ -178,6 +184,57 @@ static void choose_by_category(const struct choice *self, const struct ica_resul
     }
 }
 
+/* A kind is a part of the folder that the grouping keeps apart, and that is unlike its larger
+ * kinds. A user's folder is meant to be as broad as it is. `means` has room for their embeddings.
+ */
+static void find_kinds(const struct choice *self, size_t folder, float *const means[])
+{
+    struct ica_folder_kinds *kinds = &self->folders->kinds[folder];
+    double least = fmax(MIN_KIND, KIND_SHARE * (double)self->sizes[folder]);
+    for (size_t c = 0; c < self->clustering->n_clusters && kinds->n < ICA_MAX_FOLDER_KINDS; c++) {
+        const struct ica_cluster *cluster = &self->clustering->clusters[c];
+        size_t n = 0;
+        for (size_t m = 0; m < cluster->n_members && !cluster->unclustered; m++) {
+            self->rows[n] = cluster->members[m];
+            n += self->given[cluster->members[m]] == (int32_t)folder;
+        }
+        if ((double)n < least) {
+            continue;
+        }
+        ica_mean_direction(self->features, self->rows, n, means[kinds->n]);
+        bool is_unlike = true;
+        for (size_t k = 0; k < kinds->n; k++) {
+            is_unlike &=
+                ica_dot(means[k], means[kinds->n], self->features->dim) < self->scale.same_kind;
+        }
+        kinds->clusters[kinds->n] = c;
+        kinds->n += is_unlike;
+    }
+    kinds->n = kinds->n > 1 && !self->folders->is_users[folder] ? kinds->n : 0;
+}
+
+/* The result keeps no descriptions, since those would mean that its groups are categories. */
+static enum ica_status name_kinds(const struct ica_run *run, struct ica_embedded_images *images,
+                                  const struct ica_group_origin *origin,
+                                  const struct ica_target_folders *target,
+                                  struct ica_result *result, struct ica_error *err)
+{
+    enum ica_status status = ICA_OK;
+    for (struct ica_folder_kinds *kinds = target->kinds;
+         kinds < target->kinds + target->n && !status; kinds++) {
+        if (kinds->n > 0 && !result->descriptions) {
+            status = ica_run_describe(run, images, origin, result, err);
+        }
+        for (size_t k = 0; k < kinds->n && !status; k++) {
+            ica_text_store(kinds->names[k], ICA_MAX_NAME,
+                           result->descriptions[kinds->clusters[k]].text);
+        }
+    }
+    free(result->descriptions);
+    result->descriptions = NULL;
+    return status;
+}
+
 static enum ica_status choose(struct ica_run_scores *scores, const struct ica_result *result,
                               int32_t folders[], const struct ica_target_folders *target,
                               struct ica_error *err)
@@ -199,6 +256,7 @@ static enum ica_status choose(struct ica_run_scores *scores, const struct ica_re
         .means = ica_scratch_matrix(scratch, target->n + 1, features->dim),
         .rows = ica_scratch_array(scratch, result->n_images, sizeof *self.rows),
     };
+    float **kind_means = ica_scratch_matrix(scratch, ICA_MAX_FOLDER_KINDS, features->dim);
     if (scratch->failed) {
         return ica_error_nomem(err, "the folders");
     }
@@ -212,6 +270,10 @@ static enum ica_status choose(struct ica_run_scores *scores, const struct ica_re
         }
     }
     find_means(&self);
+    for (size_t folder = 0; folder < target->n && target->kinds && !result->descriptions;
+         folder++) {
+        find_kinds(&self, folder, kind_means);
+    }
     enum ica_status status = result->descriptions ? ICA_OK : classify(&self, err);
     for (size_t c = 0; c < result->clustering.n_clusters && !status; c++) {
         if (result->descriptions) {
@@ -236,6 +298,9 @@ enum ica_status ica_run_choose_folders(struct ica_run *run,
         status = ica_run_describe(run, &images, &origin, result, err);
     }
     status = status ? status : choose(&images.scores, result, folders, target, err);
+    if (!status && target->kinds && !result->descriptions) {
+        status = name_kinds(run, &images, &origin, target, result, err);
+    }
     ica_clustering_clear(&origin.subjects);
     ica_embedded_images_clear(&images);
     return status;

@@ -6,9 +6,19 @@
 
 #include "application/runs/run.h"
 
+#define ICA_MAX_FOLDER_KINDS 3
+
+/* The largest kinds in a folder that clearly holds several. Any other folder has none. */
+struct ica_folder_kinds {
+    size_t n;
+    size_t clusters[ICA_MAX_FOLDER_KINDS];
+    char names[ICA_MAX_FOLDER_KINDS][ICA_MAX_NAME];
+};
+
 struct ica_target_folders {
     size_t n;
-    const bool *is_users; /* per folder: a user has made or named it */
+    const bool *is_users;           /* per folder: a user has made or named it */
+    struct ica_folder_kinds *kinds; /* per folder, all zero and to be filled; NULL if not wanted */
 };
 
 /* Finish a run that has both new images and examples from the target's folders, instead of

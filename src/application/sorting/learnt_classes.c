@@ -5,12 +5,22 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "application/runs/run_steps.h"
 #include "base/memory.h"
 #include "base/text.h"
 #include "domain/clustering/index_sort.h"
+#include "domain/clustering/likeness.h"
 #include "domain/themes/contents.h"
 
 /* ---- The models ---- */
+
+static struct ica_model_identity identity_of(const struct ica_model *model)
+{
+    struct ica_model_identity out;
+    memcpy(out.name, model->name, sizeof out.name);
+    memcpy(out.weights_sha256, model->weights_sha256, sizeof out.weights_sha256);
+    return out;
+}
 
 static enum ica_status check_models(const struct ica_learnt_classes *self,
                                     const struct ica_model *const models[], size_t n,
@@ -53,8 +63,7 @@ enum ica_status ica_learnt_classes_settle(struct ica_learnt_classes *self,
     }
     bool is_learnt = self->classifier.classes != NULL;
     for (size_t i = 0; i < n && !is_learnt; i++) {
-        memcpy(self->models[i].name, models[i]->name, ICA_MAX_MODEL_NAME);
-        memcpy(self->models[i].weights_sha256, models[i]->weights_sha256, ICA_SHA256_HEX_SIZE);
+        self->models[i] = identity_of(models[i]);
         self->n_models = n;
     }
     *effort = self->n_models > 1 ? ICA_EFFORT_BEST : ICA_EFFORT_QUICK;
@@ -185,6 +194,20 @@ static int compare_names(const void *a, const void *b)
     return strcmp(a, b);
 }
 
+static enum ica_status fit(struct ica_learnt_classes *self,
+                           const struct ica_classifier_images *images, const int32_t labels[],
+                           size_t n_classes, struct ica_work work, struct ica_error *err)
+{
+    enum ica_status status = ica_classifier_learn(&self->classifier, images, labels, n_classes,
+                                                  work, &self->memory, err);
+    for (size_t c = 0; c < n_classes && !status; c++) {
+        if (ica_theme_is_other(self->names[c])) { /* resembling these makes no class fit */
+            self->classifier.classes[c].reach = -1;
+        }
+    }
+    return status;
+}
+
 static enum ica_status learn(const struct lesson *lesson, struct ica_run_scores *scores,
                              struct ica_error *err)
 {
@@ -200,20 +223,13 @@ static enum ica_status learn(const struct lesson *lesson, struct ica_run_scores 
     status = labels ? ica_learnt_classes_name(self, labels, n, err)
                     : ica_error_nomem(err, "the examples");
     size_t n_classes = self->classifier.n_classes;
+    self->classifier = (struct ica_classifier){0};
     for (size_t row = 0; row < n && !status; row++) {
         char (*name)[sizeof *self->names] =
             bsearch(labels[row], self->names, n_classes, sizeof *name, compare_names);
         numbers[row] = name ? (int32_t)(name - self->names) : ICA_NONE_OF_THESE;
     }
-    status = status ? status
-                    : ica_classifier_learn(&self->classifier, &images, numbers, n_classes,
-                                           scores->work, &self->memory, err);
-    for (size_t c = 0; c < n_classes && !status; c++) {
-        if (ica_theme_is_other(self->names[c])) { /* resembling these makes no class fit */
-            self->classifier.classes[c].reach = -1;
-        }
-    }
-    return status;
+    return status ? status : fit(self, &images, numbers, n_classes, scores->work, err);
 }
 
 enum ica_status ica_learnt_classes_learn(struct ica_learnt_classes *self, struct ica_run *run,
@@ -232,7 +248,157 @@ enum ica_status ica_learnt_classes_learn(struct ica_learnt_classes *self, struct
     return status;
 }
 
+/* ---- Learning from a result ---- */
+
+static bool has_siglip_for_each_group(const struct ica_clustering *clustering,
+                                      const struct ica_kept_features *kept)
+{
+    bool has_all = kept->siglip.dim > 0;
+    for (size_t c = 0; c < clustering->n_clusters && has_all; c++) {
+        const struct ica_cluster *cluster = &clustering->clusters[c];
+        has_all = cluster->unclustered;
+        for (size_t m = 0; m < cluster->n_members && !has_all; m++) {
+            has_all = kept->own.siglip[cluster->members[m]] != NULL;
+        }
+    }
+    return has_all;
+}
+
+/* The class of cluster `c`, which is added to the `*n` names if it is new. `names` has room. */
+static int32_t find_class(char (*names)[ICA_MAX_CLASS_NAME + 1], size_t *n,
+                          const struct ica_result *result, size_t c)
+{
+    if (ica_class_name_read(result->descriptions[c].text, names[*n], NULL) && !*names[*n]) {
+        (void)snprintf(names[*n], sizeof *names, "%zu", c);
+    }
+    if (result->clustering.clusters[c].unclustered || ica_theme_is_other(names[*n])) {
+        return ICA_NONE_OF_THESE;
+    }
+    size_t class = 0;
+    while (strcmp(names[class], names[*n]) != 0) {
+        class++;
+    }
+    *n += class == *n;
+    return (int32_t)class;
+}
+
+enum ica_status ica_learnt_classes_add_groups(struct ica_learnt_classes *self,
+                                              const struct ica_result *result,
+                                              const struct ica_kept_features *kept,
+                                              struct ica_work work, struct ica_error *err)
+{
+    const struct ica_clustering *clustering = &result->clustering;
+    size_t n_known = self->classifier.n_classes;
+    size_t n = n_known;
+    char (*names)[sizeof *self->names] =
+        ica_scratch_array(&self->memory, ICA_MAX_LEARNT_CLASSES + 1, sizeof *names);
+    int32_t *labels = ica_scratch_array(&self->memory, result->n_images, sizeof *labels);
+    if (!labels) {
+        return ica_error_nomem(err, "the classes");
+    }
+    if (n_known > 0) {
+        memcpy(names, self->names, n_known * sizeof *names);
+    } else {
+        self->models[0] = identity_of(&kept->model);
+        self->models[1] = identity_of(&kept->siglip);
+        self->n_models = has_siglip_for_each_group(clustering, kept) ? 2 : 1;
+    }
+    for (size_t c = 0; c < clustering->n_clusters && n <= ICA_MAX_LEARNT_CLASSES; c++) {
+        int32_t class = find_class(names, &n, result, c);
+        for (size_t m = 0; m < clustering->clusters[c].n_members; m++) {
+            labels[clustering->clusters[c].members[m]] = class;
+        }
+    }
+    if (n == 0 || n > ICA_MAX_LEARNT_CLASSES) {
+        return ica_error_set(err, ICA_EINVALID,
+                             "A classifier has 1 to %d classes, but the result has %s groups.",
+                             ICA_MAX_LEARNT_CLASSES, n == 0 ? "no" : "more");
+    }
+    const struct ica_classifier_images images = {.features = &kept->own.view,
+                                                 .siglip = (const float *const *)kept->own.siglip,
+                                                 .siglip_dim =
+                                                     self->n_models > 1 ? kept->siglip.dim : 0};
+    self->names = names;
+    return n > n_known ? fit(self, &images, labels, n, work, err) : ICA_OK;
+}
+
 /* ---- Sorting ---- */
+
+bool ica_learnt_classes_suit(const struct ica_grouping_options *options)
+{
+    const struct ica_clustering_options *clustering = &options->clustering;
+    return !ica_grouping_has_categories(options) && clustering->strategy == ICA_STRATEGY_AUTO &&
+           clustering->n_clusters == 0 && clustering->granularity == 0 &&
+           !(options->vocabulary && *options->vocabulary) && options->themes != ICA_THEMES_ON;
+}
+
+/* Group the images as usual. Of each group, those that are of one kind get the label `*n_labels`,
+ * which then grows, if no class is of that kind. That may be all, or those that fit no class. */
+static enum ica_status start_groups(const struct ica_learnt_classes *self,
+                                    struct ica_embedded_images *images,
+                                    const struct ica_classifier_images *input, int32_t labels[],
+                                    size_t *n_labels, struct ica_error *err)
+{
+    struct ica_run_scores *scores = &images->scores;
+    struct ica_clustering usual = {0};
+    struct ica_clustering_options options = images->options.clustering;
+    options.hierarchy = false;
+    options.duplicate_threshold = 0;
+    enum ica_status status = ica_run_cluster(images, &options, &usual, err);
+    const struct ica_features *features = scores->joined.n > 0 ? &scores->joined : scores->features;
+    const struct ica_cosine_scale scale = ica_cosine_scale_of(features);
+    size_t *rows = ica_scratch_array(&scores->scratch, features->n, sizeof *rows);
+    float *mean = ica_scratch_array(&scores->scratch, features->dim, sizeof *mean);
+    for (size_t c = 0; c < usual.n_clusters && !scores->scratch.failed; c++) {
+        const struct ica_cluster *group = &usual.clusters[c];
+        bool is_new = !group->unclustered && group->n_members > 1 &&
+                      ica_classifier_lacks_kind(&self->classifier, input, group->members,
+                                                group->n_members, &scores->scratch);
+        size_t n = 0;
+        for (size_t m = 0; m < group->n_members && !group->unclustered; m++) {
+            rows[n] = group->members[m];
+            n += is_new || labels[rows[n]] == (int32_t)self->classifier.n_classes;
+        }
+        n = ica_keep_one_kind(features, scale, rows, n, features->n, mean);
+        for (size_t i = 0; i < n; i++) {
+            labels[rows[i]] = (int32_t)*n_labels;
+        }
+        *n_labels += n > 0;
+    }
+    scores->rows.theme_labels = NULL; /* both are about the usual groups */
+    scores->rows.sorted_sizes = NULL;
+    ica_clustering_clear(&usual);
+    return status || !scores->scratch.failed ? status : ica_error_nomem(err, "the new groups");
+}
+
+static enum ica_status name_classes(const struct ica_learnt_classes *self, const int32_t labels[],
+                                    const float chances[], enum ica_language language,
+                                    struct ica_result *result, struct ica_error *err)
+{
+    struct ica_clustering *clustering = &result->clustering;
+    size_t other = self->classifier.n_classes;
+    result->descriptions = ica_array_new(clustering->n_clusters, sizeof *result->descriptions);
+    if (!result->descriptions) {
+        return ica_error_nomem(err, "the classes");
+    }
+    for (size_t c = 0; c < clustering->n_clusters; c++) {
+        const struct ica_cluster *cluster = &clustering->clusters[c];
+        struct ica_description *out = &result->descriptions[c];
+        size_t label = (size_t)labels[cluster->medoid];
+        if (label > other) {
+            continue;
+        }
+        ica_text_store(out->text, sizeof out->text,
+                       label == other ? ica_other_theme(language) : self->names[label]);
+        for (size_t m = 0; m < cluster->n_members; m++) {
+            double chance = (double)chances[cluster->members[m]];
+            clustering->memberships[cluster->members[m]].probability = chance;
+            out->score += chance;
+        }
+        out->score /= (double)cluster->n_members;
+    }
+    return ICA_OK;
+}
 
 enum ica_status ica_learnt_classes_sort(const struct ica_learnt_classes *self,
                                         struct ica_embedded_images *images,
@@ -243,9 +409,8 @@ enum ica_status ica_learnt_classes_sort(const struct ica_learnt_classes *self,
     size_t other = self->classifier.n_classes;
     int32_t *labels = ica_scratch_array(&scores->scratch, result->n_images, sizeof *labels);
     float *chances = ica_scratch_array(&scores->scratch, result->n_images, sizeof *chances);
-    result->descriptions = ica_array_new(other + 1, sizeof *result->descriptions);
-    enum ica_status status = chances && result->descriptions ? embed(self, scores, &input, err)
-                                                             : ica_error_nomem(err, "the classes");
+    enum ica_status status =
+        chances ? embed(self, scores, &input, err) : ica_error_nomem(err, "the classes");
     status = status ? status
                     : ica_classifier_apply(&self->classifier, &input, scores->work, labels, chances,
                                            err);
@@ -254,26 +419,17 @@ enum ica_status ica_learnt_classes_sort(const struct ica_learnt_classes *self,
             labels[row] == ICA_NONE_OF_THESE || ica_theme_is_other(self->names[labels[row]]);
         labels[row] = is_other ? (int32_t)other : labels[row];
     }
+    size_t n_labels = other + 1;
+    if (!status && self->starts_groups) {
+        status = start_groups(self, images, &input, labels, &n_labels, err);
+    }
     result->has_classes = true;
-    const struct ica_found_groups found = {labels, other + 1, NULL, NULL};
+    const struct ica_found_groups found = {labels, n_labels, NULL, NULL};
     struct ica_clustering_options options = images->options.clustering;
     options.hierarchy = false; /* finer or coarser groups would not be the classes */
     status = status ? status
                     : ica_clustering_of_found(scores->features, &found, &options, scores->work,
                                               &result->clustering, err);
-    for (size_t c = 0; c < result->clustering.n_clusters && !status; c++) {
-        const struct ica_cluster *cluster = &result->clustering.clusters[c];
-        struct ica_description *out = &result->descriptions[c];
-        size_t label = (size_t)labels[cluster->medoid];
-        (void)snprintf(out->text, sizeof out->text, "%s",
-                       label == other ? ica_other_theme(images->options.language)
-                                      : self->names[label]);
-        for (size_t m = 0; m < cluster->n_members; m++) {
-            double chance = (double)chances[cluster->members[m]];
-            result->clustering.memberships[cluster->members[m]].probability = chance;
-            out->score += chance;
-        }
-        out->score /= (double)cluster->n_members;
-    }
-    return status;
+    return status ? status
+                  : name_classes(self, labels, chances, images->options.language, result, err);
 }

@@ -3,7 +3,7 @@
 #ifndef ICA_APPLICATION_SORTING_LEARNT_CLASSES_H
 #define ICA_APPLICATION_SORTING_LEARNT_CLASSES_H
 
-#include "application/runs/embedded_images.h"
+#include "application/runs/kept_features.h"
 #include "base/writer.h"
 #include "domain/agreement/classifier.h"
 #include "domain/dataset/dataset.h"
@@ -24,6 +24,7 @@ struct ica_learnt_classes {
     /* Input: examples labelled "Other photos" are known to fit no class, and not just unsorted.
      * They are learnt as a class of that name. */
     bool has_counter_examples;
+    bool starts_groups; /* input: images of a new kind get a group, and not "Other photos" */
     struct ica_scratch memory;
 };
 
@@ -45,7 +46,20 @@ enum ica_status ica_learnt_classes_learn(struct ica_learnt_classes *self, struct
                                          const char *const labels[], struct ica_writer *warnings,
                                          struct ica_error *err) ICA_MUST_CHECK;
 
-/* Fill the clustering and the descriptions of `result` with these classes. Fails with ICA_EMODEL,
+/* Add a class for each group of `result` that is not one yet, with that group's name or else its
+ * number. If `self` has classes, the result was sorted by them. Fails like
+ * ica_learnt_classes_name(), or with ICA_ECANCELLED. */
+enum ica_status ica_learnt_classes_add_groups(struct ica_learnt_classes *self,
+                                              const struct ica_result *result,
+                                              const struct ica_kept_features *kept,
+                                              struct ica_work work,
+                                              struct ica_error *err) ICA_MUST_CHECK;
+
+/* Whether the options leave the groups and their names to the classes. */
+bool ica_learnt_classes_suit(const struct ica_grouping_options *options);
+
+/* Fill the clustering and the descriptions of `result` with these classes. New groups get no text.
+ * Fails with ICA_EMODEL,
  * ICA_ECANCELLED or ICA_ENOMEM. */
 enum ica_status ica_learnt_classes_sort(const struct ica_learnt_classes *self,
                                         struct ica_embedded_images *images,

@@ -87,20 +87,6 @@ static enum ica_status take_sample(const struct ica_embedded_images *images,
     return divide(&images->features.view, SAMPLE_SIZE, images->scores.work, out, err);
 }
 
-static struct ica_describe_request request_for(struct ica_embedded_images *images,
-                                               const struct ica_clustering *clustering,
-                                               size_t n_images, const char *task)
-{
-    return (struct ica_describe_request){.features = &images->features.view,
-                                         .clustering = clustering,
-                                         .language = images->options.language,
-                                         .pictures = images->scores.pictures,
-                                         .subject = images->options.subject,
-                                         .task = task,
-                                         .n_images = n_images,
-                                         .n_requests = &images->n_requests};
-}
-
 /* ---- The categories ---- */
 
 /* ICA_OTHER_CATEGORY if it is none of them. */
@@ -123,7 +109,8 @@ static enum ica_status propose_categories(struct sorting *self, struct ica_error
                    "as a plural noun phrase of one to five words in the terms of that field, "
                    "which alone says what its images show.",
                    self->images->options.by);
-    const struct ica_describe_request request = request_for(self->images, &self->sample, 1, task);
+    const struct ica_describe_request request =
+        ica_run_request(self->images, &self->sample, 1, task);
     enum ica_status status = ica_describer_describe(
         self->server, &request, self->images->scores.work.monitor, self->answers, err);
     const char *note = "";
@@ -226,7 +213,7 @@ static enum ica_status assign_small_groups(struct sorting *self, int32_t categor
     status = status || answers ? status : ica_error_nomem(err, "the categories");
     if (!status) {
         const struct ica_describe_request request =
-            request_for(self->images, &groups, 3, ica_buffer_text(&task));
+            ica_run_request(self->images, &groups, 3, ica_buffer_text(&task));
         status = ica_describer_describe(self->server, &request, scores->work.monitor, answers, err);
     }
     for (size_t c = 0; c < groups.n_clusters && !status; c++) {
@@ -281,8 +268,8 @@ static enum ica_status sort_by_model(struct sorting *self, struct ica_result *re
                        self->categories[category]);
     }
     if (!status && *note) { /* why some images are in "Other photos" */
-        ica_reason_write(&options, &result->clustering, self->images->options.language,
-                         result->reason);
+        ica_reason_write(&options, ica_grouping_basis(&self->images->options), &result->clustering,
+                         self->images->options.language, result->reason);
         size_t length = strlen(result->reason);
         (void)snprintf(result->reason + length, sizeof result->reason - length, " %s", note);
         result->warning_start = length + strlen(" ");
@@ -320,7 +307,7 @@ enum ica_status ica_own_words_suggest(struct ica_embedded_images *images, struct
     if (!describer || !describer->ops->suggest) {
         return ICA_OK;
     }
-    const struct ica_describe_request request = request_for(images, &sample, 1, NULL);
+    const struct ica_describe_request request = ica_run_request(images, &sample, 1, NULL);
     enum ica_status status = take_sample(images, &sample, err);
     status = status ? status
                     : describer->ops->suggest(describer, &request, images->scores.work.monitor, out,

@@ -64,7 +64,7 @@ const struct ica_command_info ica_collections_subcommands[] = {
                  {.name = "format", .help = "output format: table, json, ndjson, csv, "
                                             "csv-excel, html, coco or fiftyone"},
                  {.name = "gallery"}, {.name = "copy-to"}, {.name = "link-to"},
-                 {.name = "skip-screenshots"}, {.name = "server"}}},
+                 {.name = "describe-images"}, {.name = "skip-screenshots"}, {.name = "server"}}},
 
     {.name = "search", .summary = "find images by text or by an example image",
      .usage = {"[OPTION]... COLLECTION [TEXT|IMAGE]"},
@@ -396,7 +396,7 @@ const struct ica_command_info ica_collections_subcommands[] = {
      .text = "Writes the groups as keywords into XMP sidecar files under DIR, for photo\n"
              "managers to import. Named people who are not hidden become face regions.\n",
      .examples = "  image-cluster-ai collections sidecars family xmp/ --sidecar-names lightroom\n",
-     .options = {{.name = "sidecar-names"}, {.name = "grouping"}}},
+     .options = {{.name = "sidecar-names"}, {.name = "grouping"}, {.name = "describe-images"}}},
 
     {.name = "share", .summary = "share a collection with an API key",
      .usage = {"[OPTION]... COLLECTION [KEY]"},

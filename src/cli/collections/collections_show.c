@@ -448,6 +448,7 @@ static enum ica_status write_result(const struct ica_collection_command *command
         .grouping = grouping,
         .finds_duplicates = true,
         .trusts_stamps = true,
+        .describes_images = settings->describe_images,
         .only_names = strncmp(settings->format, "csv", strlen("csv")) == 0 && !*settings->gallery,
         .previews = ica_output_thumbnail_side(settings, snapshot->images->n) > 0,
         .monitor = &progress.monitor,
@@ -498,7 +499,7 @@ enum ica_status ica_collections_show_verb(struct ica_collection_command *command
 {
     const struct ica_settings *settings = command->settings;
     bool is_table = strcmp(settings->format, "table") == 0 && !*settings->gallery &&
-                    !*settings->copy_to && !*settings->link_to;
+                    !*settings->copy_to && !*settings->link_to && !settings->describe_images;
     if (settings->drop_leaks || settings->drop_duplicates || *settings->split) {
         return ica_error_set(
             err, ICA_EINVALID,

@@ -10,6 +10,7 @@
 #include <strings.h>
 #include <unistd.h>
 
+#include "application/collections/collection_result.h"
 #include "application/media/media_file.h"
 #include "base/file_io.h"
 #include "base/memory.h"
@@ -185,6 +186,7 @@ struct exporter {
     bool has_faces_on;
     struct ica_named_face faces[ICA_MAX_ANNOTATIONS]; /* named faces in the current image */
     size_t n_faces;
+    const char **descriptions; /* per image of the snapshot; NULL where there is none */
     size_t n_written;
     size_t n_failed;
     enum ica_status first_failure;
@@ -261,6 +263,12 @@ static struct corrections corrections_of(const struct exporter *exporter,
     return found;
 }
 
+static const char *description_of(const struct exporter *exporter,
+                                  const struct ica_collection_image *image)
+{
+    return exporter->descriptions[image - exporter->snapshot->images->items];
+}
+
 /* Edit the content of the sidecar that will be replaced, and fill its gaps from the others. An
  * earlier export has the lowest priority, and is used only if the photo has no sidecar and no
  * undone correction. */
@@ -288,6 +296,7 @@ static enum ica_status compose(const struct exporter *exporter,
         .sources = more,
         .n_sources = ICA_ARRAY_LEN(more),
         .location = has_location ? &location : NULL,
+        .description = description_of(exporter, image),
         .corrected = corrections.has_any ? &corrections.info : NULL,
         .faces = exporter->has_faces_on ? exporter->faces : NULL,
         .n_faces = exporter->n_faces,
@@ -328,8 +337,8 @@ static enum ica_status write_sidecar(struct exporter *exporter,
     return status;
 }
 
-/* For a photo without a group, face or correction, only an earlier export is refreshed. A failure
- * does not stop the other photos. */
+/* For a photo without a group, description, face or correction, only an earlier export is
+ * refreshed. A failure does not stop the other photos. */
 static void export_image(struct exporter *exporter, const struct ica_collection_image *image,
                          const char *group)
 {
@@ -342,8 +351,8 @@ static void export_image(struct exporter *exporter, const struct ica_collection_
     enum ica_status status = choose_naming(exporter, image->path, &sources, &naming, &error);
     status =
         status ? status : choose_target(exporter, image->path, &sources, naming, &target, &error);
-    if (*group || exporter->n_faces > 0 || corrections_of(exporter, image).has_any ||
-        (target && access(target, F_OK) == 0)) {
+    if (*group || description_of(exporter, image) || exporter->n_faces > 0 ||
+        corrections_of(exporter, image).has_any || (target && access(target, F_OK) == 0)) {
         status = status ? status : read;
         status = status ? status
                         : write_sidecar(exporter, image, group, &sources, naming, target, &error);
@@ -395,6 +404,36 @@ static const char **name_groups(const struct ica_snapshot *snapshot, size_t grou
         }
     }
     return names;
+}
+
+/* Like its group, an image's description is withheld if it is hidden or set aside. */
+static enum ica_status describe_images(struct exporter *exporter, struct ica_scratch *scratch,
+                                       struct ica_error *err)
+{
+    const struct ica_collection_command *command = exporter->command;
+    const struct ica_snapshot *snapshot = exporter->snapshot;
+    const struct ica_result_options options = {.grouping = command->grouping,
+                                               .trusts_stamps = true,
+                                               .only_names = true,
+                                               .describes_images = true,
+                                               .monitor = &ica_interrupt_monitor};
+    struct ica_collection_result made = {0};
+    exporter->descriptions =
+        ica_scratch_array(scratch, snapshot->images->n, sizeof *exporter->descriptions);
+    enum ica_status status = ICA_OK;
+    if (command->settings->describe_images) {
+        status = ica_collection_require_local(command, "sidecars --describe-images", err);
+        status = status ? status
+                        : ica_collection_result_make(&made, command->tools.collections, snapshot,
+                                                     &options, err);
+    }
+    for (size_t row = 0; row < made.result.n_images && !status && !scratch->failed; row++) {
+        const char *text = made.result.image_descriptions[row].text;
+        exporter->descriptions[ica_snapshot_find_image(snapshot, made.images[row]->number)] =
+            *text ? ica_scratch_text(scratch, text) : NULL;
+    }
+    ica_collection_result_clear(&made);
+    return status || !scratch->failed ? status : ica_error_nomem(err, "the descriptions");
 }
 
 /* With --server, people are not exported, so warn if the collection has faces on. */
@@ -485,6 +524,7 @@ enum ica_status ica_collections_sidecars_verb(struct ica_collection_command *com
     }
     status = status ? status : ica_output_check(exporter.target.path, ICA_OUTPUT_FOLDER, err);
     status = status ? status : find_companions(&exporter, &scratch, err);
+    status = status ? status : describe_images(&exporter, &scratch, err);
     status = status ? status : load_people(&exporter, err);
     status = status ? status : export_all(&exporter, groups, err);
     ica_people_clear(&exporter.people);

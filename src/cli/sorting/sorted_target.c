@@ -10,7 +10,6 @@
 
 #include "application/collections/naming/group_names.h"
 #include "application/sorting/categories.h"
-#include "application/sorting/folder_choice.h"
 #include "base/text.h"
 #include "cli/cluster_run.h"
 #include "cli/console.h"
@@ -84,7 +83,7 @@ static size_t number_length(const char *name)
                                                                                                 : 0;
 }
 
-static const char *title_of(const char *folder)
+const char *ica_sorted_folder_title(const char *folder)
 {
     const char *name = ica_path_name(folder);
     size_t n = number_length(name);
@@ -98,7 +97,7 @@ static bool is_at_place(const char *folder, const struct ica_folder_place *place
     ica_portable_text(title, place->title, strlen(place->title));
     return ica_path_folder_length(folder) == length + (length > 0) &&
            strncasecmp(folder, place->parent, length) == 0 &&
-           strcasecmp(title_of(folder), title) == 0;
+           strcasecmp(ica_sorted_folder_title(folder), title) == 0;
 }
 
 /* The folder of the category or class `text`: the one at its place, or else any that has its name.
@@ -113,7 +112,8 @@ static int32_t find_namesake(const struct ica_sorted_files *files, const char *t
         if (is_at_place(files->folders[folder], place)) {
             return (int32_t)folder;
         }
-        if (found == ICA_NOISE && strcasecmp(title_of(files->folders[folder]), name) == 0) {
+        if (found == ICA_NOISE &&
+            strcasecmp(ica_sorted_folder_title(files->folders[folder]), name) == 0) {
             found = (int32_t)folder;
         }
     }
@@ -170,8 +170,11 @@ static enum ica_status run_jointly(struct ica_sorted_target *self, const struct 
     struct ica_run *run = NULL;
     struct ica_sorted_files *files = &self->files;
     bool *is_users = ica_scratch_array(&files->memory, files->n_folders, sizeof *is_users);
-    const struct ica_target_folders target = {files->n_folders, is_users};
-    if (!is_users) {
+    if (settings->dry_run) {
+        self->kinds = ica_scratch_array(&files->memory, files->n_folders, sizeof *self->kinds);
+    }
+    const struct ica_target_folders target = {files->n_folders, is_users, self->kinds};
+    if (files->memory.failed) {
         return ica_error_nomem(err, "the folders");
     }
     for (size_t i = 0; i < target.n; i++) {
@@ -185,6 +188,7 @@ static enum ica_status run_jointly(struct ica_sorted_target *self, const struct 
                                            &progress->monitor, err);
     if (!status) {
         ica_run_set_classes(run, classes);
+        ica_run_set_extras(run, (struct ica_run_extras){.fills_folders = true});
         ica_run_expect(run, &settings->grouping, list->n);
         status = ica_feed_run(&feed, engine, run, err);
     }
@@ -326,7 +330,7 @@ static enum ica_status name_groups(const struct ica_sorted_target *self, const i
             continue;
         }
         const char *name = group < files->n_folders
-                               ? title_of(files->folders[group])
+                               ? ica_sorted_folder_title(files->folders[group])
                                : self->joint.descriptions[group - files->n_folders].text;
         char *text = ica_text_copy_utf8(name, strlen(name));
         if (!text) {
@@ -373,8 +377,23 @@ enum ica_status ica_sorted_target_finish(struct ica_sorted_target *self, struct 
     return status ? status : name_groups(self, groups, result, err);
 }
 
+static void tell_kinds(const struct ica_sorted_target *self)
+{
+    for (size_t folder = 0; folder < self->files.n_folders && self->kinds; folder++) {
+        const struct ica_folder_kinds *kinds = &self->kinds[folder];
+        if (kinds->n > 0) {
+            ica_complain(
+                "the folder \"%s\" holds several kinds of images: %s; %s%s%s. To split it, "
+                "move it out of %.300s, and sort its images into that again",
+                self->files.folders[folder], kinds->names[0], kinds->names[1],
+                kinds->n > 2 ? "; " : "", kinds->names[2], self->path);
+        }
+    }
+}
+
 void ica_sorted_target_tell(const struct ica_sorted_target *self)
 {
+    tell_kinds(self);
     size_t n = self->n_gathered;
     if (self->is_sorted && self->n_new == 0) {
         ica_complain("no image is new, so nothing was grouped again. To sort them another way, "

@@ -4,6 +4,7 @@
 #ifndef ICA_CLI_SORTING_SORTED_TARGET_H
 #define ICA_CLI_SORTING_SORTED_TARGET_H
 
+#include "application/sorting/folder_choice.h"
 #include "cli/feed.h"
 #include "cli/progress.h"
 #include "cli/sorting/sorted_copies.h"
@@ -25,6 +26,7 @@ struct ica_sorted_target {
     size_t n_new;            /* images that are not there */
     struct ica_result joint; /* the new images and the examples, grouped together */
     struct ica_additions additions;
+    struct ica_folder_kinds *kinds; /* per folder, after a dry run; else NULL */
 };
 
 /* Find out what the target holds. Events and people are never added to. Fails with ICA_EINVALID if
@@ -50,7 +52,11 @@ enum ica_status ica_sorted_target_finish(struct ica_sorted_target *self, struct 
                                          struct ica_result *result,
                                          struct ica_error *err) ICA_MUST_CHECK;
 
-/* Say on stderr what a user would not expect of the groups. */
+/* The last name in a folder's path, without its number: "dogs" for "Pets/03 dogs". */
+const char *ica_sorted_folder_title(const char *folder);
+
+/* Say on stderr what a user would not expect of the groups, and which folders are worth splitting.
+ */
 void ica_sorted_target_tell(const struct ica_sorted_target *self);
 
 void ica_sorted_target_clear(struct ica_sorted_target *self);

@@ -25,6 +25,11 @@
 #define LONE_MARGIN 0.15 /* the same for a class that no other competes with */
 #define SIMILAR     0.15 /* the centred cosine from which an image may follow an answer */
 
+/* The squared distance between the means of two kinds, as a share of their spread, and what a group
+ * of one image adds to it by chance. */
+#define OTHER_KIND      0.2
+#define CHANCE_DISTANCE 1.2
+
 /* SigLIP's embeddings of unrelated images are alike if their style or background is. Its learnt
  * metric sees through that, and tells one kind by this cosine. */
 #define SAME_KIND_IN_METRIC 0.48
@@ -181,12 +186,20 @@ enum ica_status ica_classifier_learn(struct ica_classifier *out,
                                      struct ica_scratch *memory, struct ica_error *err)
 {
     struct ica_scratch scratch = {0};
-    struct ica_ridge ridge = make_table(examples, labels, n_classes, &scratch).ridge;
+    const struct ica_classifier known = *out;
+    struct table table = make_table(examples, labels, n_classes, &scratch);
+    for (size_t c = 0; c < known.n_classes && !scratch.failed; c++) {
+        add_row(&table, known.classes[c].mean, SIZE_MAX, c); /* it stands for the lost examples */
+    }
+    const struct ica_ridge ridge = table.ridge;
     enum ica_status status =
         scratch.failed ? ica_error_nomem(err, "a classifier")
         : ridge.n == 0 ? ica_error_set(err, ICA_EINVALID, "There are no examples.")
                        : outline(out, ridge, examples->siglip_dim > 0, MARGIN, memory, err);
     status = status ? status : fit_weights(out, ridge, work, err);
+    for (size_t c = 0; c < known.n_classes && !status; c++) {
+        out->classes[c] = known.classes[c];
+    }
     ica_scratch_clear(&scratch);
     return status;
 }
@@ -453,6 +466,39 @@ enum ica_status ica_classifier_apply(const struct ica_classifier *self,
     }
     ica_scratch_clear(&scratch);
     return status;
+}
+
+bool ica_classifier_lacks_kind(const struct ica_classifier *self,
+                               const struct ica_classifier_images *images, const size_t rows[],
+                               size_t n, struct ica_scratch *scratch)
+{
+    const struct ica_features *features = images->features;
+    float *vector = ica_scratch_array(scratch, self->dim, sizeof *vector);
+    float *mean = ica_scratch_array(scratch, self->dim, sizeof *mean);
+    for (size_t i = 0; i < n && mean; i++) {
+        const float *siglip = images->siglip_dim > 0 ? images->siglip[rows[i]] : NULL;
+        if (images->siglip_dim > 0 && !siglip) {
+            return false;
+        }
+        ica_classifier_join(features->embeddings + rows[i] * features->dim, features->dim, siglip,
+                            images->siglip_dim, vector);
+        for (size_t k = 0; k < self->dim; k++) {
+            mean[k] += vector[k] / (float)n;
+        }
+    }
+    if (!mean) {
+        return false;
+    }
+    double spread = scatter_of(mean, n, self->dim) / (double)(n - 1);
+    double least = HUGE_VAL;
+    for (size_t c = 0; c < self->n_classes; c++) {
+        const float *other = self->classes[c].mean;
+        double square = ica_dot(other, other, self->dim);
+        /* 1 - spread is the squared length of the kind's true mean, without the sample's noise. */
+        double distance = 1 - spread + square - 2 * ica_dot(mean, other, self->dim);
+        least = fmin(least, distance / fmax(spread, 1 - square));
+    }
+    return least > OTHER_KIND + CHANCE_DISTANCE / (double)n;
 }
 
 /* ---- Revising ---- */

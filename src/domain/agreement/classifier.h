@@ -45,8 +45,9 @@ void ica_classifier_join(const float embedding[], size_t dim, const float siglip
 /* Learning, applying and revising fail with ICA_ECANCELLED or ICA_ENOMEM, and take O(n dim^2 +
  * dim^3). */
 
-/* labels[row] is below `n_classes`, or ICA_NONE_OF_THESE to leave the row out. Every class needs an
- * example (ICA_EINVALID). The arrays of `*out` belong to `memory`. */
+/* labels[row] is below `n_classes`, or ICA_NONE_OF_THESE to leave the row out. The classes that
+ * `*out` has already stay as they are, and come first; every other needs an example (ICA_EINVALID).
+ * The new arrays of `*out` belong to `memory`. */
 enum ica_status ica_classifier_learn(struct ica_classifier *out,
                                      const struct ica_classifier_images *examples,
                                      const int32_t labels[], size_t n_classes, struct ica_work work,
@@ -66,6 +67,13 @@ enum ica_status ica_classifier_apply(const struct ica_classifier *self,
                                      const struct ica_classifier_images *images,
                                      struct ica_work work, int32_t labels[], float chances[],
                                      struct ica_error *err) ICA_MUST_CHECK;
+
+/* Whether these `n` >= 2 rows, which are alike, are of another kind than every class. Each alone
+ * may be within a class's reach, but their mean shows a small difference too. `scratch` may fail.
+ */
+bool ica_classifier_lacks_kind(const struct ica_classifier *self,
+                               const struct ica_classifier_images *images, const size_t rows[],
+                               size_t n, struct ica_scratch *scratch);
 
 /* ---- Revising a draft by the user's answers ---- */
 

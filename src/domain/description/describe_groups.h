@@ -50,6 +50,7 @@ struct ica_naming_input {
     const struct ica_group_caption *captions; /* a describer's, one per cluster; may be NULL */
     struct ica_set_subject subject;           /* the user's */
     enum ica_language language;
+    bool is_for_folders; /* the names must also fit the images that join later */
 };
 
 /* Fill `out`, one description per cluster, in their order. No two texts are equal, unless the
@@ -57,6 +58,13 @@ struct ica_naming_input {
  * ICA_ECANCELLED, ICA_ENOMEM, ICA_EMODEL (the classes are not those of the tree). */
 enum ica_status ica_describe_groups(const struct ica_naming_input *input,
                                     const struct ica_monitor *monitor, struct ica_description *out,
+                                    struct ica_error *err) ICA_MUST_CHECK;
+
+/* Fill the all-zero `out`, one description per row. The clusters are only context, and no text
+ * encoder is used. Fails like ica_describe_groups(). */
+enum ica_status ica_describe_images(const struct ica_naming_input *input,
+                                    const struct ica_monitor *monitor,
+                                    struct ica_image_description *out,
                                     struct ica_error *err) ICA_MUST_CHECK;
 
 #endif

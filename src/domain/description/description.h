@@ -61,4 +61,28 @@ struct ica_description {
     char note[ICA_MAX_NOTE];
 };
 
+enum ica_attribute {
+    ICA_ATTRIBUTE_KIND,
+    ICA_ATTRIBUTE_COLOUR,
+    ICA_ATTRIBUTE_MATERIAL,
+    ICA_ATTRIBUTE_PATTERN,
+    ICA_N_ATTRIBUTES,
+};
+
+/* As reports spell it. */
+static inline const char *ica_attribute_name(enum ica_attribute attribute)
+{
+    static const char *const names[ICA_N_ATTRIBUTES] = {"kind", "colour", "material", "pattern"};
+    return names[attribute];
+}
+
+#define ICA_MAX_IMAGE_DESCRIPTION 160 /* bytes with the final 0 */
+
+/* What one image shows. */
+struct ica_image_description {
+    char text[ICA_MAX_IMAGE_DESCRIPTION];            /* "red knitted turtleneck"; "" if unknown */
+    char attributes[ICA_N_ATTRIBUTES][ICA_MAX_NAME]; /* in English; "" unless it is sure */
+    bool is_delicate; /* people or a medical image: a caption might guess at age or a diagnosis */
+};
+
 #endif

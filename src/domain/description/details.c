@@ -197,6 +197,16 @@ static size_t propose_narrower_names(const struct ica_group_view *view,
 
 /* ---- Choose ---- */
 
+/* NULL if none may be said. */
+static const struct ica_phrase_fit *worthiest(const struct ica_phrase_fit fits[], size_t n)
+{
+    const struct ica_phrase_fit *best = NULL;
+    for (size_t i = 0; i < n; i++) {
+        best = fits[i].worth > (best ? best->worth : 0) ? &fits[i] : best;
+    }
+    return best;
+}
+
 static enum ica_status add_best(struct ica_detailer *self, size_t c, struct ica_error *err)
 {
     const struct ica_naming *naming = self->judge.naming;
@@ -216,10 +226,7 @@ static enum ica_status add_best(struct ica_detailer *self, size_t c, struct ica_
     enum ica_status status =
         n > 0 && can_encode ? ica_phrase_judge_encode(&self->judge, fits, texts, n, err) : ICA_OK;
     n += propose_narrower_names(view, fits + n);
-    const struct ica_phrase_fit *best = NULL;
-    for (size_t i = 0; i < n; i++) {
-        best = fits[i].worth > (best ? best->worth : 0) ? &fits[i] : best;
-    }
+    const struct ica_phrase_fit *best = worthiest(fits, n);
     if (best) {
         group->draft = best->draft;
     }
@@ -228,6 +235,25 @@ static enum ica_status add_best(struct ica_detailer *self, size_t c, struct ica_
                         ICA_MAX_DESCRIPTION);
     }
     return status;
+}
+
+const struct ica_detail *ica_detail_find(struct ica_group_view *view, enum ica_attribute attribute)
+{
+    const struct ica_draft *draft = &view->group->draft;
+    struct ica_phrase_fit fits[N_DETAILS];
+    struct ica_top_k top = {fits, 0, N_DETAILS, sizeof *fits, worthiest_first};
+    ica_draft_write(view->tree, ICA_LANGUAGE_EN, *draft, view->words, sizeof view->words);
+    for (size_t f = 0; f < view->tree->n_facets; f++) {
+        const struct ica_facet *facet = &view->tree->facets[f];
+        if (facet->attribute == attribute && ica_facet_suits(facet, view->tree, draft->name)) {
+            propose_detail(view, facet, &top);
+        }
+    }
+    for (size_t i = 0; i < top.n; i++) {
+        ica_phrase_weigh(view, &fits[i]);
+    }
+    const struct ica_phrase_fit *best = worthiest(fits, top.n);
+    return best ? best->detail : NULL;
 }
 
 /* A group with a phrase shows its built-in name only to be told from namesakes. */

@@ -27,4 +27,8 @@ struct ica_detailer ica_detailer_new(struct ica_naming *naming);
 enum ica_status ica_details_add(struct ica_detailer *self, struct ica_namesakes same,
                                 struct ica_error *err) ICA_MUST_CHECK;
 
+/* The detail that best tells this attribute of the group in view, judged by shipped embeddings;
+ * NULL if none is sure. Its draft must have room for one more. */
+const struct ica_detail *ica_detail_find(struct ica_group_view *view, enum ica_attribute attribute);
+
 #endif

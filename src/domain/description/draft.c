@@ -14,6 +14,7 @@ struct writer {
     enum ica_language language;
     struct ica_draft draft;
     const struct ica_noun *noun;
+    bool is_single; /* that noun stands in the singular */
     char words[ICA_MAX_DESCRIPTION];
 };
 
@@ -45,11 +46,11 @@ static void put_word(const struct writer *self, char text[ICA_MAX_DESCRIPTION], 
         return;
     }
     const char *singular = strsep(&word, "|");
-    bool is_plural = word && ica_noun_is_plural(self->noun, self->draft.is_single);
+    bool is_plural = word && ica_noun_is_plural(self->noun, self->is_single);
     put(text, is_plural ? word : singular);
     char *star = strchr(text, '*');
     if (star) {
-        const char *ending = ica_forms_text(&endings, self->noun, self->draft.is_single);
+        const char *ending = ica_forms_text(&endings, self->noun, self->is_single);
         *star = '\0';
         append(text, ending, strlen(ending));
     }
@@ -68,7 +69,7 @@ static void add_detail(struct writer *self, const struct ica_detail *detail)
 
 static void add_adjective(struct writer *self, const struct ica_forms *forms)
 {
-    const char *word = ica_forms_text(forms, self->noun, self->draft.is_single);
+    const char *word = ica_forms_text(forms, self->noun, self->is_single);
     bool is_before = self->tree->wordings[self->language].adjectives_before;
     char text[ICA_MAX_DESCRIPTION] = "";
     put(text, is_before ? word : self->words);
@@ -100,6 +101,22 @@ static void add_details(struct writer *self, enum place place)
     }
 }
 
+/* Nobody says "black lace pair of shorts", and a picture of one shoe stands for the pair. */
+static bool has_singular(const struct ica_name_tree *tree, const struct ica_name *name)
+{
+    const char *english = name->nouns[ICA_LANGUAGE_EN].singular;
+    return !name->is_plural && !ica_text_starts_with(english, "pair of ") &&
+           !ica_text_starts_with(english, "piece of ") &&
+           !ica_text_starts_with(english, "item of ") &&
+           strcmp(tree->themes[name->theme].names[ICA_LANGUAGE_EN], "shoes") != 0;
+}
+
+const char *ica_name_text(const struct ica_name_tree *tree, uint16_t name)
+{
+    return ica_noun_text(&tree->names[name].nouns[ICA_LANGUAGE_EN],
+                         has_singular(tree, &tree->names[name]));
+}
+
 static void put_name(struct writer *self, char text[ICA_MAX_DESCRIPTION], uint16_t index,
                      bool adds_and)
 {
@@ -107,9 +124,9 @@ static void put_name(struct writer *self, char text[ICA_MAX_DESCRIPTION], uint16
     const struct ica_name *name = index == ICA_NO_NAME ? NULL : &self->tree->names[index];
     self->noun = name ? &name->nouns[self->language] : &wording->picture;
     *self->words = '\0';
-    put(self->words, self->draft.words ? self->draft.words
-                                       : ica_noun_text(self->noun, self->draft.is_single &&
-                                                                       !(name && name->is_plural)));
+    self->is_single = self->draft.is_single && (!name || has_singular(self->tree, name));
+    put(self->words,
+        self->draft.words ? self->draft.words : ica_noun_text(self->noun, self->is_single));
     put(text, adds_and ? ica_wording_and(wording, self->words) : "");
     add_details(self, INNERMOST);
     add_details(self, INNER);

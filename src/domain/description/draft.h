@@ -26,4 +26,7 @@ struct ica_draft {
 void ica_draft_write(const struct ica_name_tree *tree, enum ica_language language,
                      struct ica_draft draft, char *text, size_t size);
 
+/* The English noun for one picture of this name: "skirt", but "shorts". */
+const char *ica_name_text(const struct ica_name_tree *tree, uint16_t name);
+
 #endif

@@ -28,6 +28,8 @@ struct ica_naming {
     const struct ica_naming_input *input;
     const struct ica_monitor *monitor;
     struct ica_description *out; /* per cluster */
+    /* If each cluster is one image: per cluster, the theme of that image's group. Else NULL. */
+    const uint16_t *group_themes;
     struct ica_scratch scratch;
     /* From step 1: */
     const struct ica_name_scores *scores; /* per image */
@@ -39,6 +41,10 @@ enum ica_status ica_naming_propose(struct ica_naming *self, struct ica_error *er
 
 /* Step 2 (rank.c): order each group's candidates, and write the best. */
 enum ica_status ica_naming_rank(struct ica_naming *self, struct ica_error *err) ICA_MUST_CHECK;
+
+/* Whether a caption for the ranked group might guess at people's age or gender, or at a diagnosis.
+ */
+bool ica_group_is_delicate(const struct ica_name_tree *tree, const struct ica_named_group *group);
 
 /* Step 3 (tell_apart.c): add to the texts until no two are equal. */
 enum ica_status ica_naming_tell_apart(struct ica_naming *self,

@@ -12,7 +12,7 @@
 #include "domain/description/thresholds.h"
 #include "domain/vectors/dot.h"
 
-/* A group that has a name of its own loses less by silence than a namesake does. */
+/* A group that has a name of its own loses less by silence than a namesake or an image does. */
 #define MIN_CHANCE      0.7
 #define MIN_LONE_CHANCE 0.85
 #define CHANCE_CONTRAST 2.0
@@ -46,7 +46,7 @@ static double gain_of(const struct ica_group_view *view, const float *images,
 
 double ica_phrase_min_chance(const struct ica_group_view *view)
 {
-    return view->has_namesakes ? MIN_CHANCE : MIN_LONE_CHANCE;
+    return view->has_namesakes || view->group->draft.is_single ? MIN_CHANCE : MIN_LONE_CHANCE;
 }
 
 const char *ica_detail_after_colour(const struct ica_name_tree *tree,

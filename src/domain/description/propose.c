@@ -187,6 +187,9 @@ enum ica_status ica_naming_propose(struct ica_naming *self, struct ica_error *er
         struct ica_named_group *group = &self->groups[c];
         group->members = &members[c];
         survey(input, cluster, group);
+        if (self->group_themes && members[c].scores[0]->colours.is_doubtful) {
+            group->colour = ICA_NO_COLOUR;
+        }
         propose_assigned_name(input, cluster, &memory, group);
         propose_users_names(&scored->preferred, group);
         propose_taught_name(input, cluster, group);

@@ -14,6 +14,7 @@
 #include "domain/themes/subjects.h"
 
 #define MAX_SUBJECT_NAMES 200 /* narrower names: "dogs" are a subject, "people" are not */
+#define MIN_NARROW_CHANCE 0.7 /* for one image; below it, a third of such names are wrong */
 #define MAX_SUBJECTS      3
 
 struct ranker {
@@ -178,6 +179,64 @@ static bool needs_subject(const struct ranker *self, size_t c, const struct ica_
            ica_cluster_looks_like(cluster, self->tree, self->input->scored.siglip, subject->name);
 }
 
+/* "Coat or jacket" names a group, but describes no image. */
+static bool suits_an_image(const struct ica_name *name)
+{
+    return !strstr(name->nouns[ICA_LANGUAGE_EN].singular, " or ");
+}
+
+/* One image is weak evidence: a T-shirt's print makes it a "logo". So it gets its best name within
+ * its group's theme, if it has one, and a narrow name only if that is likely. */
+static struct ica_candidate choose_for_image(const struct ranker *self, size_t c,
+                                             const struct ica_candidate *best,
+                                             struct ica_candidate fallback)
+{
+    const struct ica_name *names = self->tree->names;
+    const struct ica_named_group *group = &self->naming->groups[c];
+    struct ica_candidate chosen = best->is_true ? *best : fallback;
+    for (const struct ica_candidate *one = best; one < group->candidates + group->n_candidates;
+         one++) {
+        if (one->name != ICA_NO_NAME && (one->is_true || one->support >= ICA_SOME_SUPPORT) &&
+            suits_an_image(&names[one->name]) &&
+            ica_broadest_theme(self->tree, names[one->name].theme) ==
+                self->naming->group_themes[c]) {
+            chosen = *one;
+            break;
+        }
+    }
+    if (chosen.name != ICA_NO_NAME && names[chosen.name].subject == ICA_NO_NAME &&
+        chosen.chance < MIN_NARROW_CHANCE) {
+        uint16_t basic = ica_basic_name(self->tree, chosen.name);
+        chosen.name = suits_an_image(&names[basic]) ? basic : chosen.name;
+    }
+    return chosen;
+}
+
+/* The basic name, unless other groups have it too, or the name is that of a place. */
+static uint16_t lasting_name(const struct ranker *self, uint16_t name, bool *is_shared)
+{
+    if (name == ICA_NO_NAME || self->tree->names[name].condition.kind == ICA_CONDITION_PLACE) {
+        return name;
+    }
+    uint16_t basic = ica_basic_name(self->tree, name);
+    bool others_have_it =
+        self->tester.totals[basic] - (double)self->tester.group.of[basic] >= ICA_MAIN_SUPPORT;
+    *is_shared |= others_have_it;
+    return others_have_it ? name : basic;
+}
+
+/* A folder "black sneakers" would later get white sandals. */
+static void take_folder_name(const struct ranker *self, size_t c, struct ica_candidate best)
+{
+    struct ica_named_group *group = &self->naming->groups[c];
+    bool is_shared = false;
+    best.name = lasting_name(self, best.name, &is_shared);
+    best.second = lasting_name(self, best.second, &is_shared);
+    best.second = best.second == best.name ? ICA_NO_NAME : best.second;
+    group->colour = is_shared ? group->colour : ICA_NO_COLOUR;
+    take_name(self, c, &best);
+}
+
 static void take_built_in_name(struct ranker *self, size_t c)
 {
     static const struct ica_candidate none = {.name = ICA_NO_NAME, .second = ICA_NO_NAME};
@@ -194,7 +253,17 @@ static void take_built_in_name(struct ranker *self, size_t c)
         take_assigned_name(self, c, best->support);
         return;
     }
-    take_name(self, c, best->is_true ? best : &none);
+    if (self->naming->group_themes) {
+        const struct ica_candidate chosen = choose_for_image(self, c, best, none);
+        take_name(self, c, &chosen);
+        return;
+    }
+    if (best->is_true && self->input->is_for_folders &&
+        !self->input->clustering->clusters[c].unclustered) {
+        take_folder_name(self, c, *best);
+    } else {
+        take_name(self, c, best->is_true ? best : &none);
+    }
     if (needs_subjects(self, c) && take_subjects(self, c)) {
         return;
     }
@@ -210,18 +279,22 @@ static void take_built_in_name(struct ranker *self, size_t c)
 
 /* ---- Phrases ---- */
 
-/* A small model's caption might guess at people's age or gender, or at a diagnosis. Any word beats
- * a vague name such as "food", so it must fit better than all of the group's names. */
+bool ica_group_is_delicate(const struct ica_name_tree *tree, const struct ica_named_group *group)
+{
+    return group->shows_people ||
+           (tree->uncaptioned && ica_facet_suits(tree->uncaptioned, tree, group->draft.name));
+}
+
+/* Any word beats a vague name such as "food", so a small model's caption must fit better than all
+ * of the group's names. */
 static enum ica_status judge_caption(struct ranker *self, size_t c, struct ica_candidate *caption,
                                      struct ica_error *err)
 {
     const struct ica_named_group *group = &self->naming->groups[c];
-    const struct ica_facet *uncaptioned = self->tree->uncaptioned;
-    bool is_delicate = group->shows_people ||
-                       (uncaptioned && ica_facet_suits(uncaptioned, self->tree, group->draft.name));
     struct ica_phrase_fit fit = {0};
     enum ica_status status = ICA_OK;
-    if (!is_delicate && ica_phrase_judge_look_at(&self->judge, group)) {
+    if (!ica_group_is_delicate(self->tree, group) &&
+        ica_phrase_judge_look_at(&self->judge, group)) {
         const char *const texts[] = {caption->phrase, self->naming->out[c].text};
         status = ica_phrase_judge_encode(&self->judge, &fit, texts, 1, err);
     }

@@ -52,7 +52,8 @@ static size_t find_namesakes(struct ica_naming *self, struct ica_namesakes **out
     return n;
 }
 
-/* Each group may get one detail, and those that are still namesakes a second. */
+/* Each group may get one detail, and those that are still namesakes a second. A folder gets only
+ * those that it needs. */
 static enum ica_status add_details(struct ica_naming *self, struct ica_error *err)
 {
     if (!ica_phrase_judge_has_embeddings(self->input)) {
@@ -60,7 +61,8 @@ static enum ica_status add_details(struct ica_naming *self, struct ica_error *er
     }
     struct ica_detailer detailer = ica_detailer_new(self);
     enum ica_status status = ICA_OK;
-    for (size_t least = 1; least <= ICA_MAX_DETAILS; least++) {
+    for (size_t round = 1; round <= ICA_MAX_DETAILS; round++) {
+        size_t least = self->input->is_for_folders ? 2 : round;
         struct ica_namesakes *sets = NULL;
         size_t n = find_namesakes(self, &sets);
         for (size_t i = 0; i < n && sets[i].n >= least && !status; i++) {

@@ -11,8 +11,9 @@
 #include "base/option.h"
 #include "http/uploads/header_value.h"
 
-#define ICA_MAX_HTTP_OPTION_BYTES ICA_MAX_OPTION_LIST
-#define ICA_MAX_GIVEN_GROUPS      800 /* as many as contact sheets hold */
+#define ICA_MAX_HTTP_OPTION_BYTES     ICA_MAX_OPTION_LIST
+#define ICA_MAX_HTTP_CLASSIFIER_BYTES ((size_t)64 << 20) /* enough for the most classes */
+#define ICA_MAX_GIVEN_GROUPS          800                /* as many as contact sheets hold */
 
 /* The field `group_sizes`: "3,2" puts the first three files in one group, the next two in another.
  */
@@ -29,6 +30,10 @@ struct ica_http_options {
     uint64_t n_ungrouped; /* the last files, which follow those of `groups` */
     bool wants_preview;
     bool wants_sheets;
+    const char *like; /* only marks the field; the upload holds its classes */
+    bool new_groups;
+    bool wants_classifier;
+    bool describe_images;
     enum ica_thumbnails thumbnails;
     uint64_t given; /* bit i: field i was sent */
 };

@@ -25,8 +25,8 @@ static bool is_wanted(void *context)
 /* Note how much memory the images take now. Whether there may be more of them. */
 static bool note_memory(struct ica_http_upload *upload, bool takes_more)
 {
-    size_t bytes =
-        upload->file.capacity + upload->fetched_bytes + ica_run_counts(upload->run).bytes;
+    size_t bytes = upload->file.capacity + upload->value.capacity + upload->fetched_bytes +
+                   ica_run_counts(upload->run).bytes;
     return ica_http_memory_budget_note(&upload->service->shared->budget, &upload->share, bytes,
                                        takes_more);
 }
@@ -203,5 +203,6 @@ void ica_http_upload_close(struct ica_http_upload *upload)
     ica_buffer_clear(&upload->file);
     ica_buffer_clear(&upload->value);
     free(upload->vocabulary);
+    ica_scratch_clear(&upload->own_classes.memory);
     free(upload);
 }

@@ -10,8 +10,10 @@
 
 #include "application/runs/result_sheets.h"
 #include "base/memory.h"
+#include "base/text.h"
 #include "base/writer.h"
 #include "domain/stages.h"
+#include "exports/classifier_file.h"
 #include "http/metrics/metrics.h"
 #include "http/routes/handlers.h"
 #include "http/uploads/upload.h"
@@ -169,14 +171,15 @@ static void trace_stages(struct ica_tracer *tracer, const struct ica_timings *ti
 }
 
 static enum ica_status write_answer(struct ica_http_upload *upload, const struct ica_result *result,
-                                    const struct ica_buffer *sheets, struct ica_buffer *answer,
-                                    struct ica_error *err)
+                                    const struct ica_buffer *sheets, const char *classifier,
+                                    struct ica_buffer *answer, struct ica_error *err)
 {
     const struct ica_report_options report = {
         .name_is_text = upload->options.grouping.name_is_text,
         .hierarchy = upload->form.has_options,
         .thumbnails = true,
         .sheets = sheets,
+        .classifier = classifier,
     };
     enum ica_status status = upload->service->json->write(result, &report, answer, err);
     if (status != ICA_ETOOLARGE) {
@@ -194,7 +197,7 @@ static enum ica_status show_preview(void *context, const struct ica_result *resu
 {
     struct ica_http_upload *upload = context;
     struct ica_buffer json = {.max_bytes = ICA_MAX_HTTP_ANSWER_BYTES};
-    enum ica_status status = write_answer(upload, result, NULL, &json, err);
+    enum ica_status status = write_answer(upload, result, NULL, NULL, &json, err);
     status = status ? status : upload->preview.take(upload->preview.context, &json, err);
     ica_buffer_clear(&json);
     return status;
@@ -231,9 +234,10 @@ static enum ica_status describe_given_groups(struct ica_http_upload *upload,
         of_files[file++] = ICA_NOISE;
     }
     enum ica_status status =
-        of_files ? ica_run_finish_groups(upload->run,
-                                         (struct ica_known_groups){.of = of_files, .n = groups->n},
-                                         grouping, result, err)
+        of_files ? ica_run_finish_groups(
+                       upload->run,
+                       (struct ica_known_groups){.of = of_files, .n = groups->n, .are_users = true},
+                       grouping, result, err)
                  : ica_error_nomem(err, "the groups");
     free(of_files);
     return status;
@@ -289,6 +293,44 @@ static enum ica_status draw_sheets(struct ica_http_upload *upload, struct ica_re
     return status;
 }
 
+/* The field `like` may come before or after those that it must agree with. */
+static enum ica_status settle_like(struct ica_http_upload *upload, bool has_groups,
+                                   struct ica_grouping_options *grouping, struct ica_error *err)
+{
+    struct ica_learnt_classes *classes = &upload->own_classes;
+    struct ica_engine engine = upload->service->engine;
+    if (!upload->options.like && !upload->options.new_groups) {
+        return ICA_OK;
+    }
+    engine.embedder = upload->options.embedder ? upload->options.embedder : engine.embedder;
+    classes->starts_groups = upload->options.new_groups;
+    upload->classes = classes;
+    enum ica_status status =
+        !upload->options.like
+            ? ica_error_set(err, ICA_EINVALID, "The field \"new_groups\" needs \"like\".")
+        : has_groups || !ica_learnt_classes_suit(grouping)
+            ? ica_error_set(err, ICA_EINVALID,
+                            "The field \"like\" gives the groups and their names, so it cannot be "
+                            "used with fields that choose those.")
+            : ica_learnt_classes_settle(classes, &engine, &grouping->effort, err);
+    if (status) {
+        ica_text_store(upload->field, sizeof upload->field, "like");
+    }
+    return status;
+}
+
+static enum ica_status make_classifier(struct ica_http_upload *upload,
+                                       const struct ica_result *result,
+                                       const struct ica_kept_features *kept, char **out,
+                                       struct ica_error *err)
+{
+    const struct ica_work work = {&upload->service->engine.executor->parallel, &upload->monitor};
+    enum ica_status status =
+        ica_learnt_classes_add_groups(&upload->own_classes, result, kept, work, err);
+    *out = status ? NULL : ica_classifier_file_text(&upload->own_classes);
+    return status || *out ? status : ica_error_nomem(err, "the classifier");
+}
+
 static enum ica_status group(struct ica_http_upload *upload, struct ica_buffer *answer,
                              struct ica_error *err)
 {
@@ -298,13 +340,22 @@ static enum ica_status group(struct ica_http_upload *upload, struct ica_buffer *
     grouping.given = (unsigned)upload->options.given; /* the grouping options come first */
     struct ica_buffer sheets = {.max_bytes = ICA_MAX_SHEETS_BYTES};
     struct ica_result result = {0};
+    struct ica_kept_features kept = {0};
+    char *classifier = NULL;
+    enum ica_status status = settle_like(upload, has_groups, &grouping, err);
+    if (status) {
+        return status;
+    }
     ica_run_set_classes(upload->run, upload->classes);
+    ica_run_set_extras(upload->run, (struct ica_run_extras){
+                                        .describes_images = upload->options.describe_images,
+                                        .kept = upload->options.wants_classifier ? &kept : NULL});
     ica_run_limit_thumbnails(upload->run, upload->options.thumbnails);
     if (upload->options.wants_preview && upload->preview.take) {
         ica_run_set_preview(upload->run, (struct ica_run_preview){show_preview, upload});
     }
-    enum ica_status status = has_groups ? describe_given_groups(upload, &grouping, &result, err)
-                                        : ica_run_finish(upload->run, &grouping, &result, err);
+    status = has_groups ? describe_given_groups(upload, &grouping, &result, err)
+                        : ica_run_finish(upload->run, &grouping, &result, err);
     if (status == ICA_ETOOLARGE && upload->first_refused) {
         upload->limit = upload->service->config.max_file_bytes;
     }
@@ -313,8 +364,14 @@ static enum ica_status group(struct ica_http_upload *upload, struct ica_buffer *
         trace_stages(upload->service->config.tracer, &result.timings);
         status = upload->options.wants_sheets ? draw_sheets(upload, result, &sheets, err) : ICA_OK;
     }
+    if (!status && upload->options.wants_classifier) {
+        status = make_classifier(upload, &result, &kept, &classifier, err);
+    }
     status = status ? status
-                    : write_answer(upload, &result, sheets.size > 0 ? &sheets : NULL, answer, err);
+                    : write_answer(upload, &result, sheets.size > 0 ? &sheets : NULL, classifier,
+                                   answer, err);
+    free(classifier);
+    ica_kept_features_clear(&kept);
     ica_buffer_clear(&sheets);
     ica_result_clear(&result);
     if (upload->has_place) {

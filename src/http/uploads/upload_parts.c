@@ -7,8 +7,10 @@
 #include "application/describing/user_vocabulary.h"
 #include "base/log.h"
 #include "base/text.h"
+#include "base/text_file.h"
 #include "domain/collection/settings_text.h"
 #include "domain/dataset/class_list.h"
+#include "exports/classifier_file.h"
 #include "http/uploads/upload_state.h"
 
 #define FIELD     "files"
@@ -48,16 +50,23 @@ static bool is_vocabulary(const struct ica_http_upload *upload)
     return strcmp(upload->option->name, ICA_VOCABULARY_OPTION) == 0;
 }
 
+static bool is_like(const struct ica_http_upload *upload)
+{
+    return upload->option->offset == offsetof(struct ica_http_options, like);
+}
+
 static enum ica_status begin_option(struct ica_http_upload *upload,
                                     const struct ica_multipart_part *part, struct ica_error *err)
 {
     bool is_allowed = !upload->classes || ica_slice_is(part->field, "language") ||
                       ica_slice_is(part->field, "thumbnails") ||
-                      ica_slice_is(part->field, "sheets");
+                      ica_slice_is(part->field, "sheets") ||
+                      ica_slice_is(part->field, "describe_images");
     upload->option = is_allowed ? ica_http_field_find(part->field) : NULL;
     if (upload->option) {
         upload->part = ICA_HTTP_PART_OPTION;
         ica_buffer_init(&upload->value, is_vocabulary(upload) ? ICA_MAX_VOCABULARY_BYTES
+                                        : is_like(upload)     ? ICA_MAX_HTTP_CLASSIFIER_BYTES
                                                               : ICA_MAX_HTTP_OPTION_BYTES);
         return ica_buffer_append(&upload->name, part->file_name.bytes, part->file_name.size, err);
     }
@@ -70,7 +79,7 @@ static enum ica_status begin_option(struct ica_http_upload *upload,
     return is_allowed ? ica_http_field_unknown(upload->field, err)
                       : ica_error_set(err, ICA_EINVALID,
                                       "Classifying takes the fields files, url, language, "
-                                      "sheets and thumbnails, but not \"%s\".",
+                                      "describe_images, sheets and thumbnails, but not \"%s\".",
                                       upload->field);
 }
 
@@ -155,6 +164,21 @@ static enum ica_status end_vocabulary(struct ica_http_upload *upload, struct ica
     return status;
 }
 
+static enum ica_status end_like(struct ica_http_upload *upload, struct ica_error *err)
+{
+    enum ica_status status =
+        ica_http_field_set(upload->option, "", &upload->service->engine, &upload->options, err);
+    if (!status) {
+        (void)!ica_text_decode(&upload->value, NULL); /* the parser refuses what is not text */
+        status = ica_classifier_file_parse(&upload->own_classes, ica_buffer_text(&upload->value),
+                                           upload->value.size, err);
+    }
+    if (status) {
+        note_option(upload);
+    }
+    return status;
+}
+
 static enum ica_status end_option(struct ica_http_upload *upload, struct ica_error *err)
 {
     const char *sent = ica_buffer_text(&upload->value);
@@ -231,7 +255,9 @@ static enum ica_status part_end(void *context, struct ica_error *err)
     case ICA_HTTP_PART_FILE:
         return ica_http_upload_add_file(upload, err);
     case ICA_HTTP_PART_OPTION:
-        return is_vocabulary(upload) ? end_vocabulary(upload, err) : end_option(upload, err);
+        return is_vocabulary(upload) ? end_vocabulary(upload, err)
+               : is_like(upload)     ? end_like(upload, err)
+                                     : end_option(upload, err);
     case ICA_HTTP_PART_URL:
         return end_url(upload, err);
     case ICA_HTTP_PART_IGNORED:

@@ -28,6 +28,7 @@ struct ica_http_upload {
     struct ica_http_form form;
     struct ica_http_options options;
     const struct ica_learnt_classes *classes; /* NULL: the groups are to be found */
+    struct ica_learnt_classes own_classes;    /* those of the fields `like` and `save_classifier` */
     struct ica_monitor monitor;
     const struct ica_monitor *watcher; /* the caller's progress callback; NULL: none */
     struct ica_http_preview_sink preview;

@@ -65,6 +65,10 @@ static enum ica_status read_facet(struct reader *self, struct ica_error *err)
     facet->details = &self->details[self->n_rows + 1];
     facet->is_always_said = strstr(fields[FACET_USE], "always") != NULL;
     facet->is_state = strstr(fields[FACET_USE], "state") != NULL;
+    while (facet->attribute < ICA_N_ATTRIBUTES &&
+           !strstr(fields[FACET_USE], ica_attribute_name(facet->attribute))) {
+        facet->attribute++;
+    }
     if (strcmp(fields[FACET_USE], "depictable") == 0) {
         self->tree->depictable = facet;
     } else if (strcmp(fields[FACET_USE], "uncaptioned") == 0) {

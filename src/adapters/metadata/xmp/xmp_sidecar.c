@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Reads and writes XMP sidecars: keywords, place names, and corrected dates and positions.
+/* Reads and writes XMP sidecars: keywords, captions, place names, and corrected dates and
+ * positions.
  *
  * Replaces the keyword lists in a sidecar's text and leaves all other bytes unchanged. New lists
  * get their own rdf:Description. Each element declares its namespaces, so the surrounding prefixes
@@ -63,6 +64,26 @@ static enum ica_status add_place_names(struct ica_xmp_properties *properties,
         }
     }
     ica_write_text(out, "/>\n ");
+    return out->status;
+}
+
+/* ---- The caption ----------------------------------------------------------------------------- */
+
+#define DUBLIN_CORE "http://purl.org/dc/elements/1.1/"
+
+static enum ica_status add_caption(struct ica_xmp_properties *properties, const char *text,
+                                   struct ica_error *err)
+{
+    static const char key[] = DUBLIN_CORE " description";
+    if (ica_text_set_has(&properties->names, key, strlen(key))) {
+        return ICA_OK;
+    }
+    struct ica_writer *out = ICA_WRITER(&properties->copied, err);
+    ica_xmp_begin_description(properties, out);
+    ica_write_text(out, "\n    xmlns:dc=\"" DUBLIN_CORE "\">"
+                        "\n   <dc:description><rdf:Alt><rdf:li xml:lang=\"x-default\">");
+    ica_write_xml_text(out, text);
+    ica_write_text(out, "</rdf:li></rdf:Alt></dc:description>\n  </rdf:Description>\n ");
     return out->status;
 }
 
@@ -424,6 +445,9 @@ static enum ica_status write(const char *image, const uint8_t *bytes, size_t siz
     }
     if (!status && change->location) {
         status = add_place_names(&sidecar.properties, change->location, false, err);
+    }
+    if (!status && change->description && *change->description) {
+        status = add_caption(&sidecar.properties, change->description, err);
     }
     status = status ? status : ica_keywords_add(change, sidecar.after, err);
     status = status ? status : assemble(ICA_WRITER(out, err), &sidecar);

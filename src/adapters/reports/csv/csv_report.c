@@ -78,8 +78,8 @@ static void append_facts(const struct ica_membership *membership, const struct i
 }
 
 /* A collection has one more column. `group_id` is NULL for other results, negative for no group. */
-static void end_line(const struct ica_quality *quality, const int64_t *group_id, const char *theme,
-                     const char *last, struct ica_writer *out)
+static void append_rest(const struct ica_quality *quality, const int64_t *group_id,
+                        const char *theme, const char *last, struct ica_writer *out)
 {
     ica_write_text(out, ",");
     ICA_WRITE_WITH(out, ica_quality_append_csv(out->buffer, quality, out->err));
@@ -92,7 +92,24 @@ static void end_line(const struct ica_quality *quality, const int64_t *group_id,
     }
     ica_write_text(out, ",");
     ica_write_csv_field(out, theme);
-    ica_write(out, "%s\r\n", last);
+    ica_write_text(out, last);
+}
+
+/* The last columns, if the result describes its images. */
+static void end_line(const struct ica_result *result, size_t row, struct ica_writer *out)
+{
+    static const struct ica_image_description none = {};
+    if (result->image_descriptions) {
+        const struct ica_image_description *own =
+            row < result->n_images ? &result->image_descriptions[row] : &none;
+        ica_write_text(out, ",");
+        ica_write_csv_field(out, own->text);
+        for (size_t i = 0; i < ICA_N_ATTRIBUTES; i++) {
+            ica_write_text(out, ",");
+            ica_write_csv_field(out, own->attributes[i]);
+        }
+    }
+    ica_write_text(out, "\r\n");
 }
 
 static void append_image(const struct ica_result *result, size_t i, size_t c,
@@ -111,7 +128,8 @@ static void append_image(const struct ica_result *result, size_t i, size_t c,
     const int64_t *group_id = result->group_ids ? &result->group_ids[c] : NULL;
     const char *theme = result->descriptions[c].theme;
     const char *confirmed = image->is_confirmed ? ",1" : ",0";
-    end_line(&image->quality, group_id, theme, result->has_confirmations ? confirmed : "", out);
+    append_rest(&image->quality, group_id, theme, result->has_confirmations ? confirmed : "", out);
+    end_line(result, i, out);
 }
 
 static void append_error(const struct ica_result_error *error, const struct ica_result *result,
@@ -125,8 +143,9 @@ static void append_error(const struct ica_result_error *error, const struct ica_
     append_path_bytes(error->id, error->path_bytes, out);
     ica_write_text(out, ",,,,");
     const int64_t none = -1;
-    end_line(&(struct ica_quality){0}, result->group_ids ? &none : NULL, "",
-             result->has_confirmations ? "," : "", out);
+    append_rest(&(struct ica_quality){0}, result->group_ids ? &none : NULL, "",
+                result->has_confirmations ? "," : "", out);
+    end_line(result, SIZE_MAX, out);
 }
 
 static enum ica_status write_csv(const struct ica_result *result,
@@ -136,8 +155,9 @@ static enum ica_status write_csv(const struct ica_result *result,
     struct ica_writer *out = ICA_WRITER(buffer, err);
     (void)options;
     const struct ica_clustering *clustering = &result->clustering;
-    ica_write(out, "%s%s,theme%s\r\n", header, result->group_ids ? ",group_id" : "",
-              result->has_confirmations ? ",confirmed" : "");
+    ica_write(out, "%s%s,theme%s%s\r\n", header, result->group_ids ? ",group_id" : "",
+              result->has_confirmations ? ",confirmed" : "",
+              result->image_descriptions ? ",image_description,kind,colour,material,pattern" : "");
     for (size_t i = 0; i < result->n_images; i++) {
         append_image(result, i, (size_t)clustering->memberships[i].cluster, out);
     }

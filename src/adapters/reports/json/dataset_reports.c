@@ -203,7 +203,8 @@ static json_t *key_of(const struct writer *writer, const json_t *stems, size_t i
     return absolute ? absolute : json_string(name);
 }
 
-/* The place, quality and confirmation of the images that have any, by the keys of the labels. */
+/* The place, quality, confirmation and description of the images that have any, by the keys of the
+ * labels. */
 static void list_attributes(struct writer *writer, const json_t *stems)
 {
     const struct ica_result *result = writer->result;
@@ -211,12 +212,14 @@ static void list_attributes(struct writer *writer, const json_t *stems)
         const struct ica_result_image *image = &result->images[i];
         struct ica_location location;
         bool has_place = ica_photo_locate(&image->info.facts, result->language, &location);
-        if (has_place || result->has_confirmations || ica_quality_flags(&image->quality)) {
+        if (has_place || result->has_confirmations || result->image_descriptions ||
+            ica_quality_flags(&image->quality)) {
+            json_t *attributes = json_pack(
+                "{s:o, s:o, s:o*}", "place", has_place ? ica_json_location(&location) : json_null(),
+                "quality", ica_json_quality(&image->quality), "confirmed", confirmed(result, i));
+            ica_json_add_image_description(&attributes, result, i, "description");
             begin_member(writer, key_of(writer, stems, i, false));
-            write_element(writer, json_pack("{s:o, s:o, s:o*}", "place",
-                                            has_place ? ica_json_location(&location) : json_null(),
-                                            "quality", ica_json_quality(&image->quality),
-                                            "confirmed", confirmed(result, i)));
+            write_element(writer, attributes);
         }
     }
 }

@@ -110,6 +110,9 @@ static enum ica_status write_json(const struct ica_result *result,
                                                          options->sheets->size, err));
         ica_write_text(writer.out, "\",");
     }
+    if (options->classifier) {
+        member(&writer, "classifier", json_loads(options->classifier, 0, NULL), ",");
+    }
     member(&writer, "timings", ica_json_timings(&result->timings), "}\n");
     ica_contents_clear(&writer.source.contents);
     ica_scratch_clear(&writer.memory);
@@ -132,6 +135,7 @@ static enum ica_status write_ndjson(const struct ica_result *result,
         const struct ica_description *description =
             &result->descriptions[result->clustering.memberships[i].cluster];
         json_t *line = ica_json_image(&writer.source, i);
+        ica_json_add_image_description(&line, result, i, "image_description");
         ica_json_set(&line, "description", json_string(description->text));
         ica_json_set(&line, "theme",
                      *description->theme ? json_string(description->theme) : json_null());

@@ -183,6 +183,22 @@ static json_t *with_facts(json_t *json, const struct ica_result_image *image,
     return json;
 }
 
+void ica_json_add_image_description(json_t **json, const struct ica_result *result, size_t i,
+                                    const char *key)
+{
+    if (!result->image_descriptions) {
+        return;
+    }
+    const struct ica_image_description *description = &result->image_descriptions[i];
+    ica_json_set(json, key, json_string(description->text));
+    for (enum ica_attribute attribute = 0; attribute < ICA_N_ATTRIBUTES; attribute++) {
+        if (*description->attributes[attribute]) {
+            ica_json_set(json, ica_attribute_name(attribute),
+                         json_string(description->attributes[attribute]));
+        }
+    }
+}
+
 json_t *ica_json_image(const struct ica_json_source *source, size_t i)
 {
     const struct ica_result *result = source->result;
@@ -204,6 +220,7 @@ json_t *ica_json_image(const struct ica_json_source *source, size_t i)
                   "taken_at", taken_at(&image->info),                                        //
                   "duplicate_set", ica_json_id(membership->duplicate_set), "sha256", image->sha256);
     add_group(&json, result, (size_t)membership->cluster);
+    ica_json_add_image_description(&json, result, i, "description");
     ica_json_set(&json, "tags", tags_of(result, i));
     ica_json_set(&json, "quality", ica_json_quality(&image->quality));
     json = with_facts(json, image, result->language);

@@ -57,4 +57,8 @@ json_t *ica_json_real(double value);
 /* Append `value`, which may be NULL for lack of memory and is released, as compact JSON. */
 void ica_write_json(struct ica_writer *out, json_t *value);
 
+/* If the result describes its images, add that text as `key`, and the attributes that are sure. */
+void ica_json_add_image_description(json_t **json, const struct ica_result *result, size_t i,
+                                    const char *key);
+
 #endif

@@ -29,6 +29,7 @@ struct ica_facet {
     const float *embedding; /* of its bare noun */
     bool is_always_said;
     bool is_state;
+    enum ica_attribute attribute; /* what it tells of an image; ICA_N_ATTRIBUTES for none */
 };
 
 /* Whether the facet's details may be said of the name, which need not be in the tree. */

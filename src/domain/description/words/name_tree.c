@@ -51,6 +51,30 @@ bool ica_name_implies(const struct ica_name *name, uint16_t broader)
     return false;
 }
 
+uint16_t ica_broadest_theme(const struct ica_name_tree *tree, uint16_t theme)
+{
+    while (tree->themes[theme].broader != ICA_NO_THEME &&
+           tree->themes[tree->themes[theme].broader].synonym != ICA_NO_NAME) {
+        theme = tree->themes[theme].broader;
+    }
+    return theme;
+}
+
+uint16_t ica_basic_name(const struct ica_name_tree *tree, uint16_t name)
+{
+    uint16_t noun = tree->names[name].subject == ICA_NO_NAME ? name : tree->names[name].subject;
+    const struct ica_name *own = &tree->names[noun];
+    uint16_t basic = noun;
+    for (size_t i = 0; i < own->n_broader && own->level < ICA_CONCEPT_BASIC; i++) {
+        const struct ica_name *other = &tree->names[own->broader[i]];
+        if (other->level == ICA_CONCEPT_BASIC && other->is_sayable &&
+            (basic == noun || other->size < tree->names[basic].size)) {
+            basic = own->broader[i];
+        }
+    }
+    return basic;
+}
+
 uint16_t ica_name_find(const struct ica_name_tree *tree, const char *singular, const char *phrase)
 {
     for (size_t i = *phrase ? tree->vocabulary->n_names : 0; i < tree->n_names; i++) {

@@ -135,6 +135,14 @@ struct ica_name_tree {
 /* Whether `broader` applies to everything that `name` applies to. */
 bool ica_name_implies(const struct ica_name *name, uint16_t broader);
 
+/* The broadest theme above `theme` that has a name of its own, such as "fashion". A catch-all does
+ * not count: mugs and clocks make no other "object" likelier. */
+uint16_t ica_broadest_theme(const struct ica_name_tree *tree, uint16_t theme);
+
+/* What one would call it first: "dog" for a breed or for "dogs in the snow". Any other name is
+ * returned as it is. */
+uint16_t ica_basic_name(const struct ica_name_tree *tree, uint16_t name);
+
 /* The name with this English singular and phrase, or ICA_NO_NAME. Takes linear time. */
 uint16_t ica_name_find(const struct ica_name_tree *tree, const char *singular, const char *phrase);
 

@@ -6,7 +6,9 @@
  *   overcome. A position or date that contradicts a name rules it out.
  * - The themes of the other images are a prior too: among aerial photos, a harbour is no necklace.
  * - A name that fits the whole set loses some of its lead, or every scan would be a "report".
- * - The deep names are tried, below the names that fit. */
+ * - The deep names are tried, below the names that fit.
+ * - The narrow name of a thing counts only if it fits most members better than its basic name does.
+ */
 #include "domain/description/zero_shot/group_scores.h"
 
 #include <math.h>
@@ -68,26 +70,16 @@ struct ica_tested_members ica_tested_members(const struct ica_name_scores scores
     return out;
 }
 
-/* Only these count as context, or a few cats among many dogs would become dogs. A catch-all
- * without a name of its own does not count: mugs and clocks make no other "object" likelier. */
-static uint16_t broadest_theme(const struct ica_name_tree *tree, const struct ica_name *name)
-{
-    uint16_t theme = name->theme;
-    while (tree->themes[theme].broader != ICA_NO_THEME &&
-           tree->themes[tree->themes[theme].broader].synonym != ICA_NO_NAME) {
-        theme = tree->themes[theme].broader;
-    }
-    return theme;
-}
-
-/* Add `weight` to the theme of each member's best name. */
+/* Add `weight` to the broadest theme of each member's best name. With narrower themes as context,
+ * a few cats among many dogs would become dogs. */
 static void count_themes(const struct scorer *self, const struct ica_cluster *cluster,
                          double weight, double themes[ICA_MAX_THEMES])
 {
     for (size_t m = 0; m < cluster->n_members; m++) {
         const struct ica_name_scores *image = &self->scores[cluster->members[m]];
         const struct ica_name_tree *tree = self->images.tree;
-        themes[broadest_theme(tree, &tree->names[image->names[0]])] += image->n > 0 ? weight : 0;
+        themes[ica_broadest_theme(tree, tree->names[image->names[0]].theme)] +=
+            image->n > 0 ? weight : 0;
     }
 }
 
@@ -179,7 +171,7 @@ static double logit_of(const struct scorer *self, const struct group *group,
     unlikely += tree->themes[name->theme].is_things ? group->people : 0;
     unlikely += !is_place && name >= tree->names + tree->n_shallow ? group->doubt : 0;
     double prior = ica_people_prior(tree, name, group->people_odds) - UNLIKELY_PENALTY * unlikely;
-    double context = group->context[broadest_theme(tree, name)] / (double)self->n_images;
+    double context = group->context[ica_broadest_theme(tree, name->theme)] / (double)self->n_images;
     return ICA_LOGIT_PER_COSINE * (cosine - (double)name->bias) + prior * group->doubt +
            CONTEXT_WEIGHT * context - (is_place ? 0 : ica_name_penalty(name, verdict));
 }
@@ -212,6 +204,51 @@ static void find_agreeing(const struct scorer *self, struct ica_tested_members *
     }
 }
 
+/* The mean of plain, checked and flowered shirts is nearest to "Hawaiian shirt", which few of them
+ * are. So such a name hands its share to its basic name. Species mix less than styles do, and their
+ * mean tells them better than single images. */
+static void broaden_unshared_names(const struct scorer *self, struct ica_tested_members *members)
+{
+    const struct ica_name_tree *tree = self->images.tree;
+    size_t dim = tree->vocabulary->dim;
+    struct {
+        uint16_t *name;
+        uint16_t basic;
+        size_t n_better; /* members that it fits better than its basic name does */
+    } narrow[ICA_MAX_SCORED_NAMES];
+    const float *vectors[2 * ICA_MAX_SCORED_NAMES];
+    double dots[2 * ICA_MAX_SCORED_NAMES];
+    size_t n = 0;
+    for (uint16_t *name = members->whole.names; name < members->whole.names + members->whole.n;
+         name++) {
+        const struct ica_name *own = &tree->names[*name];
+        uint16_t basic = ica_basic_name(tree, *name);
+        if (own->subject == ICA_NO_NAME && !own->is_natural && basic != *name &&
+            tree->names[basic].embedding) {
+            vectors[2 * n] = own->embedding;
+            vectors[2 * n + 1] = tree->names[basic].embedding;
+            narrow[n++] = (typeof(*narrow)){name, basic, 0};
+        }
+    }
+    for (size_t m = 0; m < members->n && n > 0; m++) {
+        const float *embedding = embedding_of(self, members->scores[m]);
+        if (!embedding) {
+            continue;
+        }
+        double length = sqrt(ica_dot(embedding, embedding, dim));
+        ica_dot_block_fast(&embedding, 1, vectors, 2 * n, dim, dots);
+        for (size_t i = 0; i < n; i++) {
+            float handicap = tree->names[*narrow[i].name].bias - tree->names[narrow[i].basic].bias;
+            narrow[i].n_better += (dots[2 * i] - dots[2 * i + 1]) / length > (double)handicap;
+        }
+    }
+    for (size_t i = 0; i < n; i++) {
+        if (2 * narrow[i].n_better <= members->n_in_whole) {
+            *narrow[i].name = narrow[i].basic;
+        }
+    }
+}
+
 /* `cosines` has one per shallow name. */
 static void score_mean(struct scorer *self, const struct group *group, const float cosines[])
 {
@@ -237,6 +274,7 @@ static void score_mean(struct scorer *self, const struct group *group, const flo
     }
     ica_keep_best_breed(&self->columns, self->logits);
     ica_list_best_names(tree, self->logits, tree->n_names, 1, whole);
+    broaden_unshared_names(self, group->members);
     find_agreeing(self, group->members);
 }
 

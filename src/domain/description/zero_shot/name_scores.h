@@ -25,6 +25,7 @@ struct ica_preferred_names {
 struct ica_subject_colours {
     uint16_t clear;     /* at most one */
     uint16_t plausible; /* this, and the colours that come close: navy passes for black or blue */
+    bool is_doubtful;   /* the clear one leads too little to be said of this image alone */
 };
 
 struct ica_name_scores {

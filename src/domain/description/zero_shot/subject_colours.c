@@ -3,6 +3,7 @@
  * count. */
 #include <math.h>
 
+#include "domain/description/thresholds.h"
 #include "domain/description/zero_shot/name_scores.h"
 #include "domain/vectors/dot.h"
 
@@ -30,7 +31,7 @@ struct ica_subject_colours ica_subject_colours_find(const struct ica_name_tree *
         second = fmax(second, fmin(best, logits[i]));
         best = fmax(best, logits[i]);
     }
-    struct ica_subject_colours found = {0};
+    struct ica_subject_colours found = {.is_doubtful = best - second < ICA_CLEAR_LEAD};
     for (size_t i = 0; i < ICA_COLOUR_COUNT; i++) {
         found.clear |= (uint16_t)((logits[i] > second) << i);
         found.plausible |= (uint16_t)((logits[i] > best - CLOSE_COLOUR) << i);
