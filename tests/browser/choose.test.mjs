@@ -187,6 +187,16 @@ chooseTest("large photos are made smaller before they are sent", async (client, 
   await eventually(async () => assert.ok(await client.startButton.isDisabled()));
 });
 
+chooseTest("each photo can be described, and the viewer shows that", async (client) => {
+  await client.choose(samples().filter((path) => path.includes("clock-")));
+  await client.inSettings((settings) => settings.getByLabel(t("choose.describeImages")).check());
+  await client.startAndWait();
+  await client.openGroup(0);
+  await client.photos.locator("[data-key]").first().click();
+  const row = client.lightbox.locator("dl div", { hasText: t("lightbox.description") });
+  await eventually(async () => assert.match(await row.locator("dd").textContent(), /clock/));
+});
+
 chooseTest("formats that the browser cannot show have a tile, then the server's picture", async (client) => {
   const foreign = ["colour.heic", "colour.tiff", "preview.nef", "preview.raf"].map(fixture);
   await client.choose([...foreign, ...samples().slice(0, 2)]);

@@ -40,6 +40,9 @@ function hostile() {
 
 test("the table is the one that the program writes", () => {
   assert.equal(toCsv(JSON.parse(data("sample.json"))), data("sample.csv"));
+  const described = JSON.parse(data("sample.json"));
+  Object.assign(described.images[0], { description: "=red hat", kind: "hat" });
+  assert.match(toCsv(described), /^.*,theme,image_description,kind,colour,material,pattern\r\n.*,'=red hat,hat,,,\r\n/);
 });
 
 test("a table that is taken away opens in Excel with its accents", async () => {

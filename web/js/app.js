@@ -383,7 +383,7 @@ async function groupChosen() {
  * @param {string} [effort] in place of that of the options
  */
 async function work(otherOptions, throwsRefusal = false, effort = "") {
-  const { options: chosen, originals } = chooser.settings;
+  const { options: chosen, originals, describesImages } = chooser.settings;
   const options = { ...(otherOptions ?? chosen), ...(effort && { effort }) };
   const usesSiglip = server?.describers.includes("cascade") && options.effort !== "quick"
     && (options.strategy || "auto") === "auto" && !["concepts", "none"].includes(options.describer);
@@ -405,7 +405,7 @@ async function work(otherOptions, throwsRefusal = false, effort = "") {
     await modules;
     let run = null;
     const { answer, final } = await clusterWithPreview(images, { originals, signal,
-      options: images.anyForeign ? { ...options, thumbnails: "foreign" } : options,
+      options: { ...options, ...(images.anyForeign && { thumbnails: "foreign" }), ...(describesImages && { describe_images: true }) },
       onProgress: (event) => (run ? run.names.showProgress(event) : progress.update(event)) });
     const seconds = progress.stop();
     const collection = new code.Collection(answer, { log: logForChosen(), options, skipped: images.skipped });

@@ -89,6 +89,7 @@ export default {
     keepFirst: "Keep the first {limit}",
     sendSmaller: "Upload smaller copies",
     options: "Options",
+    describeImages: "Describe each photo",
     originals: "Upload the original files",
     originalsHint: "By default, large photos are resized before uploading, which is much faster and rarely "
       + "changes the groups.",
@@ -672,6 +673,7 @@ export default {
     foreign: "This browser cannot display {format} files, so this is a small preview.",
     noPicture: "This browser cannot display this file.",
     group: "Group",
+    description: "Description",
     belongs: "{share} match",
     usual: "Typical of this group",
     unusual: "Doubtful in this group",

@@ -92,6 +92,7 @@ export default {
     keepFirst: "Conservar las primeras {limit}",
     sendSmaller: "Subir copias más pequeñas",
     options: "Opciones",
+    describeImages: "Describir cada foto",
     originals: "Subir los archivos originales",
     originalsHint: "Por defecto, las fotos grandes se reducen antes de subirlas, lo que es mucho más rápido "
       + "y rara vez cambia los grupos.",
@@ -679,6 +680,7 @@ export default {
     foreign: "Este navegador no muestra archivos {format} completos; esta es una vista pequeña.",
     noPicture: "Este navegador no puede mostrar este archivo.",
     group: "Grupo",
+    description: "Descripción",
     belongs: "{share} de coincidencia",
     usual: "Típica de este grupo",
     unusual: "Dudosa en este grupo",

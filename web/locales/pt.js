@@ -92,6 +92,7 @@ export default {
     keepFirst: "Manter as primeiras {limit}",
     sendSmaller: "Enviar cópias menores",
     options: "Opções",
+    describeImages: "Descrever cada foto",
     originals: "Enviar os arquivos originais",
     originalsHint: "Por padrão, fotos grandes são reduzidas antes do envio, o que é muito mais rápido e "
       + "raramente muda os grupos.",
@@ -683,6 +684,7 @@ export default {
     foreign: "Este navegador não mostra arquivos {format} por inteiro; esta é uma prévia pequena.",
     noPicture: "Este navegador não consegue mostrar este arquivo.",
     group: "Grupo",
+    description: "Descrição",
     belongs: "{share} de correspondência",
     usual: "Típica deste grupo",
     unusual: "Duvidosa neste grupo",

@@ -42,6 +42,8 @@ function readImages(document) {
       `${where} has scores that are not numbers`);
     demand(isText(image.format ?? "") && isText(image.taken_at ?? ""),
       `the format or the date of ${where} is not a string`);
+    demand([image.description, image.kind, image.colour, image.material, image.pattern].every((text) => isText(text ?? "")),
+      `the description of ${where} is not a string`);
     demand(!image.quality || (Array.isArray(image.quality.flags)
       && FLAGS.every((flag) => Number.isFinite(image.quality.scores?.[flag]))), `the quality of ${where} is invalid`);
     rows.set(image.id, rows.size);

@@ -341,6 +341,7 @@ export class Collection extends EventTarget {
       nearest: nearest === this.clusterOf(id) ? null : nearest,
       copies: (sets[images[row].duplicate_set ?? -1] ?? []).filter((other) => other !== id),
       best: best[images[row].duplicate_set ?? -1],
+      ownDescription: images[row].description,
       description: own.image_ids.length === 1 ? own.description ?? "" : "",
     };
   }

@@ -6,6 +6,8 @@ const HEADER = "path,cluster,description,probability,outlier_score,nearest_clust
   "width,height,taken_at,error,duplicate_set,model,weights_sha256,tags,path_bytes,town,region,country,country_code," +
   `flags,${FLAGS.join(",")},theme`;
 
+const ATTRIBUTES = ["kind", "colour", "material", "pattern"];
+
 /** Spreadsheets run a text that begins so as a formula, quoted or not; some skip white space. */
 const FORMULA = /^[=+\-@\t\r\n]/;
 
@@ -56,13 +58,15 @@ export function toCsv(document) {
   const model = `,${id},${hash},`;
   const hasConfirmed = document.images.some((image) => "confirmed" in image);
   const confirmed = (value) => (hasConfirmed ? `,${value}` : "");
+  const own = document.images.some((image) => image.description !== undefined) ? ["description", ...ATTRIBUTES] : [];
+  const described = (image) => own.map((name) => `,${field(image[name] ?? "")}`).join("");
   const lines = [
     ...document.images.map((image) =>
       `${imageLine(image, document.clusters[image.cluster])}${model}${tagsOf(image)},${
         pathBytes(image.id, image)},${placeOf(image)},${qualityOf(image)},${
-        field(document.clusters[image.cluster].theme ?? "")}${confirmed(Number(image.confirmed))}`),
+        field(document.clusters[image.cluster].theme ?? "")}${confirmed(Number(image.confirmed))}${described(image)}`),
     ...(document.errors ?? []).map((error) =>
-      `${errorLine(error)}${model},${pathBytes(error.file, error)},,,,,${qualityOf(error)},${confirmed("")}`),
+      `${errorLine(error)}${model},${pathBytes(error.file, error)},,,,,${qualityOf(error)},${confirmed("")}${described({})}`),
   ];
-  return [HEADER + confirmed("confirmed"), ...lines].map((line) => `${line}\r\n`).join("");
+  return [HEADER + confirmed("confirmed") + (own.length > 0 ? `,image_description,${ATTRIBUTES}` : ""), ...lines].map((line) => `${line}\r\n`).join("");
 }

@@ -20,13 +20,14 @@ export class ClusterOptions {
   #speaksPage = () => false; // whether descriptions can be in the language of the page
   #id = `options-${++made}`;
   #originals = element("input", { type: "checkbox", id: `${this.#id}-originals` });
+  #describes = element("input", { type: "checkbox", id: `${this.#id}-describe-images` });
   #hint = element("p", { className: "hint", id: `${this.#id}-strategy-hint` });
   #last;
   #grid;
 
   /**
    * @param {() => void} onchange called when a value changes
-   * @param {{sends?: boolean}} [how] sends: whether to ask how images are sent, too
+   * @param {{sends?: boolean}} [how] sends: whether to ask what only a run of files has, too
    */
   constructor(onchange, { sends = true } = {}) {
     const label = element("label", { className: "check" }, this.#originals,
@@ -34,7 +35,9 @@ export class ClusterOptions {
     const hint = element("p",
       { className: "hint", id: `${this.#id}-originals-hint`, "data-t": "choose.originalsHint" });
     this.#originals.setAttribute("aria-describedby", hint.id);
-    this.#last = element("div", { className: "field wide", hidden: !sends }, label, hint);
+    this.#last = element("div", { className: "field wide", hidden: !sends },
+      element("label", { className: "check" }, this.#describes, element("span", { "data-t": "choose.describeImages" })),
+      label, hint);
     this.#grid = element("div", { className: "option-grid" }, this.#last);
     /** The element to put into the page. */
     this.node = element("details", { className: "options" },
@@ -52,6 +55,11 @@ export class ClusterOptions {
 
   set originals(are) {
     this.#originals.checked = are;
+  }
+
+  /** Whether each photo is to get a description. A collection keeps no such setting. */
+  get describesImages() {
+    return this.#describes.checked;
   }
 
   /** Form fields of POST /v1/cluster; empty ones are the defaults. */

@@ -90,9 +90,9 @@ export class ImageChooser extends HTMLElement {
     this.update();
   }
 
-  /** How to send and group: {options, originals}. */
+  /** How to send and group: {options, originals, describesImages}. */
   get settings() {
-    return { options: this.#options.fields, originals: this.#options.originals };
+    return { options: this.#options.fields, originals: this.#options.originals, describesImages: this.#options.describesImages };
   }
 
   /** Whether a limit of the server stands in the way. */

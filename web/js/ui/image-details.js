@@ -127,6 +127,7 @@ function filePart(collection, image, known) {
   const height = image?.height || known.height;
   const [dateWord, date] = dateOf(known, image?.file) ?? [];
   const rows = [
+    [t("lightbox.description"), known.ownDescription],
     [t("lightbox.file"), image?.path ?? known.id],
     width && [t("lightbox.pixels"), `${formatNumber(width)} × ${formatNumber(height)}`],
     [t("videos.length"), formatLength(image?.duration)],
