@@ -25,19 +25,19 @@ if TYPE_CHECKING:
         Records,
         Sample,
     )
-    from .engine import Engine, cluster, embed
+    from .engine import Engine, cluster, embed, embed_text
     from .errors import Error, InvalidInputError, NewClassWarning, UnknownWordsWarning
     from .estimators import HDBSCAN, AutoCluster
     from .people import Person
-    from .result import Group, Place, Quality, Result, Theme
+    from .result import Description, Group, Place, Quality, Result, Theme
     from .searching import Hit, Hits, SearchFilter, search
     from .vectors import neighbours
 
 __all__ = [
-    "HDBSCAN", "Album", "AutoCluster", "Burst", "Class", "Collection", "Comparison", "Engine", "Error", "Group", "GroupMatch", "Hit", "Hits",
-    "InvalidInputError", "Issue", "Mislabelled", "NewClassWarning", "Outlier", "Person", "Place", "Quality", "Question", "Records", "Result",
-    "Review", "Sample", "SearchFilter", "Theme", "UnknownWordsWarning",
-    "cluster", "embed", "neighbours", "open_collection", "search",
+    "HDBSCAN", "Album", "AutoCluster", "Burst", "Class", "Collection", "Comparison", "Description", "Engine", "Error", "Group", "GroupMatch",
+    "Hit", "Hits", "InvalidInputError", "Issue", "Mislabelled", "NewClassWarning", "Outlier", "Person", "Place", "Quality", "Question",
+    "Records", "Result", "Review", "Sample", "SearchFilter", "Theme", "UnknownWordsWarning",
+    "cluster", "embed", "embed_text", "neighbours", "open_collection", "search",
 ]
 
 _MODULES = {
@@ -47,11 +47,11 @@ _MODULES = {
     "Collection": "collection", "open_collection": "collection",
     "Comparison": "curation", "GroupMatch": "curation", "Issue": "curation",
     "Mislabelled": "curation", "Outlier": "curation", "Records": "curation", "Sample": "curation",
-    "Engine": "engine", "cluster": "engine", "embed": "engine",
+    "Engine": "engine", "cluster": "engine", "embed": "engine", "embed_text": "engine",
     "Error": "errors", "InvalidInputError": "errors", "NewClassWarning": "errors", "UnknownWordsWarning": "errors",
     "HDBSCAN": "estimators", "AutoCluster": "estimators",
     "Person": "people",
-    "Group": "result", "Place": "result", "Quality": "result", "Result": "result", "Theme": "result",
+    "Description": "result", "Group": "result", "Place": "result", "Quality": "result", "Result": "result", "Theme": "result",
     "Hit": "searching", "Hits": "searching", "SearchFilter": "searching", "search": "searching",
     "neighbours": "vectors",
 }

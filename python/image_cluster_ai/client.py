@@ -10,8 +10,10 @@
 import base64
 import json
 import os
+import pathlib
 from collections.abc import Iterable
 from contextlib import closing
+from functools import cached_property, partial
 from typing import Any, Literal
 
 import numpy as np
@@ -21,7 +23,7 @@ from .errors import Error, InvalidInputError, make_error
 from .images import Image
 from .options import Option, as_one_value
 from .output_file import files_among
-from .result import Result
+from .result import Origin, Result
 from .searching import Hits, hits_of
 from .served_collection import Collection
 from .transport import EXIT_CODES, Transport, error_of
@@ -31,8 +33,9 @@ from .watching import Bar, in_notebook
 class ServedResult(Result):
     """A result built from the server's JSON response."""
 
-    def __init__(self, document: dict[str, Any], names: Iterable[str], inputs: tuple[bytes, ...] = ()) -> None:
+    def __init__(self, document: dict[str, Any], names: Iterable[str], inputs: tuple[bytes, ...] = (), origin: Origin | None = None) -> None:
         self._inputs = inputs
+        self._origin = origin or Origin()
         images = {image["id"]: image for image in document["images"]}
         given = [images.get(name) for name in names]
         is_grouped = [not cluster["unclustered"] for cluster in document["clusters"]]
@@ -54,6 +57,15 @@ class ServedResult(Result):
             raise InvalidInputError("A result from a server has contact sheets only after cluster(..., sheets=True).")
         return base64.b64decode(self.document["sheets"].partition(",")[2])
 
+    @cached_property
+    def _classifier(self) -> bytes:
+        if "classifier" not in self.document:
+            raise InvalidInputError("A result from a server has a classifier only after cluster(..., save_classifier=True).")
+        return json.dumps(self.document["classifier"]).encode()
+
+    def _readable_embeddings(self) -> npt.NDArray[np.float32]:
+        raise InvalidInputError("A result from a server has no embeddings. Call embed(), or cluster() without a server.")
+
     def _thumbnail(self, number: int) -> bytes:
         return base64.b64decode(self.document["images"][number].get("thumbnail", "").partition(",")[2])
 
@@ -62,14 +74,22 @@ class Client(Transport):
     """Connects to a server started with `image-cluster-ai serve`. `key` is an API key from `image-cluster-ai keys create`."""
 
     def cluster(self, images: Image | Iterable[Image], *, thumbnails: bool | None = None, progress: bool = True,
-                like: Collection | None = None, **options: Option) -> Result:
-        """Group images; options are the fields of `POST /v1/cluster`. With `like`, a collection of this server, sort them
-        into its classes without storing them."""
-        if like is not None and not isinstance(like, Collection):
-            raise InvalidInputError("On a server, `like` must be one of its collections.")
-        path = f"{like._path}/classify?grouping={like._grouping}" if like else "/v1/cluster"
+                like: Collection | Result | str | os.PathLike[str] | None = None,
+                save_classifier: bool | str | os.PathLike[str] = False, **options: Option) -> Result:
+        """Group images; options are the fields of `POST /v1/cluster`. `like` sorts them into the groups of a collection of
+        this server, an earlier result or a saved classifier. `save_classifier` is a file, or True to keep it in the result."""
+        path = "/v1/cluster"
+        fields = {**options, "save_classifier": "true" if save_classifier else None}
+        if isinstance(like, Collection):
+            path = f"{like._path}/classify?grouping={like._grouping}"
+        elif isinstance(like, Result):
+            fields["like"] = like.classifier().decode()
+        elif isinstance(like, (str, os.PathLike)) and os.path.isfile(like):
+            fields["like"] = pathlib.Path(like).read_text(encoding="utf-8-sig")
+        elif like is not None:
+            raise InvalidInputError(f"On a server, `like` must be one of its collections, a result or a saved classifier, not {like}.")
         shows = in_notebook() if thumbnails is None else thumbnails
-        form = self.form(images, {**options, "thumbnails": "all" if shows else None})
+        form = self.form(images, {**fields, "thumbnails": "all" if shows else None})
         headers = {**form.headers, "Accept": "text/event-stream"}
         with self.request("POST", path, body=form, headers=headers) as response, closing(Bar(progress)) as bar:
             events = self.events(response)
@@ -80,7 +100,10 @@ class Client(Transport):
                 event, data = next(events)
         if event == "error":
             raise error_of(data)
-        return ServedResult(data, form.names, files_among(options.values()))
+        result = ServedResult(data, form.names, files_among(options.values()), Origin(sort=partial(self.cluster, model=options.get("model"))))
+        if not isinstance(save_classifier, bool):
+            result.save_classifier(save_classifier)
+        return result
 
     def embed(self, images: Image | Iterable[Image], *, errors: Literal["raise", "nan"] = "raise",
               model: str | None = None) -> npt.NDArray[np.float32]:

@@ -19,11 +19,11 @@ from .classes import Classes, Examples
 from .datasets import Row
 from .errors import Error, InvalidInputError
 from .images import Image, as_file, name_of
-from .inputs import Inputs, cluster_embeddings
-from .options import Option, as_texts
+from .inputs import Inputs, cluster_embeddings, group_vectors
+from .options import Option, as_texts, for_cut
 from .output_file import files_among, temporary_file
-from .result import Group, Result
-from .vectors import are_vectors, cluster_vectors, pointer
+from .result import Group, Origin, Result
+from .vectors import are_vectors, pointer, rows_at
 from .watching import Watch, in_notebook, watch
 
 if TYPE_CHECKING:
@@ -97,13 +97,36 @@ class Engine:
             raise Error(reason)
         return vectors
 
+    def embed_text(self, texts: str | Iterable[str], *, model: str | None = None) -> npt.NDArray[np.float32]:
+        """Return one embedding per text, not normalised. Compare them with the images' embeddings from the same `model`,
+        which is SigLIP unless the engine's own has a text encoder."""
+        encoded = [text.encode() for text in ([texts] if isinstance(texts, str) else texts)]
+        numbers, dimensions = ctypes.c_void_p(), ctypes.c_size_t()
+        native.call("icai_embed_texts", self._engine, model.encode() if model else None, native.texts(encoded), len(encoded),
+                    ctypes.byref(numbers), ctypes.byref(dimensions))
+        try:
+            return rows_at(numbers.value or 0, len(encoded), dimensions.value).copy()
+        finally:
+            native.library.icai_free(numbers)
+
+    def _result(self, handle: ctypes.c_void_p, files: tuple[bytes, ...], options: dict[str, Option]) -> Result:
+        def regroup(earlier: Result, n: int) -> Result:
+            result = ctypes.c_void_p()
+            with self._run([], _Purpose.CLUSTER, False, for_cut(options, n)) as (watching, run):
+                watching.call("icai_run_add_result", run, earlier._result)
+                watching.call("icai_run_cluster", run, ctypes.byref(result))
+            return self._result(result, files, options)
+
+        sort = functools.partial(self.cluster, model=options.get("model"), pixels=options.get("pixels"))
+        return Result(handle, self, files, Origin(regroup, sort))
+
     def cluster(self, images: Image | Iterable[Image], *, thumbnails: bool | None = None, progress: bool = True,
-                like: Examples | None = None, **options: Option) -> Result:
+                like: Examples | Result | None = None, **options: Option) -> Result:
         """Group images by content, and name the groups. `thumbnails` are for displaying the result; by default they are
         made only in a notebook. Paths may also be datasets: tar, Parquet, stored embeddings, URIs and patterns.
         `like` sorts them as examples are sorted: a folder with a subfolder per class, a file that `save_classifier` wrote,
-        or a Collection. `probabilities` are then the chances that the classes are right."""
-        if isinstance(like, Classes):
+        a Result or a Collection. `probabilities` are then the chances that the classes are right."""
+        if isinstance(like, (Classes, Result)):
             with temporary_file(like.classifier()) as saved:
                 return self.cluster(images, thumbnails=thumbnails, progress=progress, like=saved, **options)
         inputs = Inputs(images, {**options, "like": like})
@@ -113,7 +136,7 @@ class Engine:
         result = ctypes.c_void_p()
         with self._run(inputs, _Purpose.CLUSTER_AND_SHOW if shows else _Purpose.CLUSTER, progress, options) as (watching, run):
             watching.call("icai_run_cluster", run, ctypes.byref(result))
-        return Result(result, self, self._files + inputs.files())
+        return self._result(result, self._files + inputs.files(), inputs.options)
 
     def features(self, names: Sequence[str], contents: Iterable[bytes], **options: Option) -> pa.Table:
         """A row of `features.schema()` for each image file in a batch. An image that cannot be read has only `path`
@@ -138,7 +161,7 @@ class Engine:
             features.add_to_run(run, table)
             with features.lend_siglip(run, table):
                 watching.call("icai_run_cluster", run, ctypes.byref(result))
-        return Result(result, self, self._files + files_among(options.values()))
+        return self._result(result, self._files + files_among(options.values()), options)
 
     def describe_features(self, table: pa.Table, labels: npt.ArrayLike, **options: Option) -> dict[int, str]:
         """A description for each label, given a table from features() and a label for each row; negative means none."""
@@ -176,11 +199,16 @@ def embed(images: Image | Iterable[Image], *, errors: Literal["raise", "nan"] = 
     return _engine_of(os.getpid()).embed(images, errors=errors, progress=progress, **options)
 
 
+def embed_text(texts: str | Iterable[str], *, model: str | None = None) -> npt.NDArray[np.float32]:
+    """Engine.embed_text() on the default engine."""
+    return _engine_of(os.getpid()).embed_text(texts, model=model)
+
+
 def cluster(images: Image | Iterable[Image] | npt.ArrayLike, *, thumbnails: bool | None = None, progress: bool = True,
-            like: Examples | None = None, **options: Option) -> Result:
+            like: Examples | Result | None = None, **options: Option) -> Result:
     """Engine.cluster() on the default engine. Also clusters a 2D array of embeddings, for which it accepts `threads`."""
     if are_vectors(images):
         if like is not None:
             raise InvalidInputError("like is not a valid option for grouping embeddings.")
-        return Result(cluster_vectors(images, progress, options))
+        return group_vectors(images, progress, options)
     return _engine_of(os.getpid()).cluster(images, thumbnails=thumbnails, progress=progress, like=like, **options)

@@ -4,20 +4,22 @@
 import ctypes
 import json
 import os
-from collections.abc import Iterable, Iterator
+from collections.abc import Callable, Iterable, Iterator
+from functools import partial
 from itertools import chain
 from typing import Any
 
 import numpy as np
+import numpy.typing as npt
 
 from .datasets import Row, Shard, is_dataset, list_shards, read_rows
 from .datasets.shard import SingleFileShard
 from .errors import NO_IMAGE, Error, InvalidInputError
 from .images import Image, split_paths
-from .options import Option
+from .options import Option, for_cut
 from .output_file import files_among
-from .result import Result
-from .vectors import cluster_vectors
+from .result import Origin, Result
+from .vectors import as_rows, cluster_vectors
 
 _LISTING_OPTIONS = ("column", "recursive", "exclude")
 
@@ -54,8 +56,8 @@ class Inputs:
 class EmbeddingsResult(Result):
     """Groups of stored embeddings. The library knows them by number; here they get their paths and errors back."""
 
-    def __init__(self, result: ctypes.c_void_p, rows: list[Row], inputs: tuple[bytes, ...]) -> None:
-        super().__init__(result, inputs=inputs)
+    def __init__(self, result: ctypes.c_void_p, rows: list[Row], inputs: tuple[bytes, ...], origin: Origin) -> None:
+        super().__init__(result, inputs=inputs, origin=origin)
         self.document = _with_paths(json.loads(super().write("json")), rows)
         is_readable = np.array([row.error is None for row in rows])
         for name, missing in (("labels", -1), ("probabilities", np.nan), ("outlier_scores", np.nan)):
@@ -82,6 +84,12 @@ def _with_paths(document: dict[str, Any], rows: list[Row]) -> dict[str, Any]:
     return document
 
 
+def group_vectors(vectors: npt.ArrayLike, progress: bool, options: dict[str, Option], make: Callable[..., Result] = Result) -> Result:
+    rows = as_rows(vectors)
+    origin = Origin(regroup=lambda _, n: group_vectors(rows, progress, for_cut(options, n), make), vectors=rows)
+    return make(cluster_vectors(rows, progress, options), origin=origin)
+
+
 def cluster_embeddings(inputs: Inputs, progress: bool) -> Result:
     if any(True for _ in inputs.others):
         raise InvalidInputError("Stored embeddings and images cannot be grouped together.")
@@ -89,4 +97,4 @@ def cluster_embeddings(inputs: Inputs, progress: bool) -> Result:
     vectors = [row.embedding for row in rows if row.embedding is not None]
     if not vectors:
         raise Error(f"No embedding could be read. {rows[0].path}: {rows[0].error}", NO_IMAGE)
-    return EmbeddingsResult(cluster_vectors(vectors, progress, inputs.options), rows, inputs.files())
+    return group_vectors(vectors, progress, inputs.options, partial(EmbeddingsResult, rows=rows, inputs=inputs.files()))

@@ -14,6 +14,11 @@ def as_one_value(name: str, value: Option) -> Option:
     return value
 
 
+def for_cut(options: Mapping[str, Option], n: int) -> dict[str, Option]:
+    """The options that group the same input into `n` groups, and write no file again."""
+    return {**options, "clusters": n, "granularity": None, "distance_threshold": None, "save_classifier": None}
+
+
 def as_texts(options: Mapping[str, Option]) -> Iterator[str]:
     """min_cluster_size=3 becomes "min-cluster-size=3"; a list gives an option several times, None not at all."""
     for name, given in options.items():

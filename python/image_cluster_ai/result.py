@@ -5,7 +5,7 @@ import ctypes
 import json
 import os
 import weakref
-from collections.abc import Iterable
+from collections.abc import Callable, Iterable, Mapping
 from dataclasses import dataclass
 from functools import cached_property
 from itertools import zip_longest
@@ -16,11 +16,16 @@ import numpy.typing as npt
 
 from . import native
 from .datasets.storage import require_pyarrow
+from .errors import Error, InvalidInputError
+from .images import Image
+from .options import Option
 from .output_file import write_output
-from .vectors import pointer
+from .plot import Pixels, draw_map
+from .vectors import lay_out, pointer, rows_at
 from .wall import Tile, draw_wall
 
 _FORMATS = {".html": "html", ".csv": "csv", ".json": "json", ".ndjson": "ndjson", ".jpg": "jpeg", ".jpeg": "jpeg"}
+_ATTRIBUTES = ("kind", "colour", "material", "pattern")
 _COVER_IMAGES = 4
 _UNGROUPED_SHOWN = 60
 _OTHER_PHOTOS = "Other photos"
@@ -89,6 +94,24 @@ def quality_of(images: Iterable[dict[str, Any]], name: str = "id") -> dict[str, 
     return {image[name]: Quality(quality["flags"], quality["scores"]) for image in images if (quality := image.get("quality"))}
 
 
+@dataclass(frozen=True)
+class Description:
+    """What one image shows. The other fields are in English, and None unless they are sure."""
+    text: str
+    kind: str | None
+    colour: str | None
+    material: str | None
+    pattern: str | None
+
+
+@dataclass(frozen=True)
+class Origin:
+    """How a result was made, so that more can be done in the same way. What is None cannot be done."""
+    regroup: Callable[[Result, int], Result] | None = None
+    sort: Callable[..., Result] | None = None  # takes the arguments of cluster()
+    vectors: npt.NDArray[np.float32] | None = None  # the input, if it was embeddings
+
+
 def _cover_of(theme: Theme) -> list[str]:
     """The most typical image of each of the first groups, or several of each if there are few."""
     by_rank = zip_longest(*(group.representatives for group in theme.groups))
@@ -104,10 +127,12 @@ class Result:
     """Groups of images or vectors. `labels`, `probabilities` and `outlier_scores` have one entry per item of `images`, in
     input order. A label is an index into `groups`, or -1 for an ungrouped image."""
 
-    def __init__(self, result: ctypes.c_void_p, engine: object = None, inputs: tuple[bytes, ...] = ()) -> None:
+    def __init__(self, result: ctypes.c_void_p, engine: object = None, inputs: tuple[bytes, ...] = (),
+                 origin: Origin | None = None) -> None:
         """Takes ownership of the library's result. It points into `engine`, which is kept alive. `inputs` are the run's files."""
         self._inputs = inputs
         self._engine = engine
+        self._origin = origin or Origin()
         self._result = result
         weakref.finalize(self, native.library.icai_result_close, result)
         size = native.library.icai_result_size(result)
@@ -139,6 +164,77 @@ class Result:
         suffix = os.path.splitext(path)[1].lower()
         chosen = kind or _FORMATS.get(suffix, suffix)
         write_output(path, chosen, self.sheets if chosen == "jpeg" else lambda: self.write(chosen).encode(), self._inputs)
+
+    def classifier(self, names: Mapping[str, str] | None = None) -> bytes:
+        """The content of the file that save_classifier() writes."""
+        saved = json.loads(self._classifier)
+        if unknown := set(names or ()) - {one["name"] for one in saved["classes"]}:
+            raise InvalidInputError(f'No group is called "{min(unknown)}".')
+        for one in saved["classes"]:
+            one["name"] = (names or {}).get(one["name"], one["name"])
+        return json.dumps(saved, ensure_ascii=False, indent=1).encode()
+
+    @cached_property
+    def _classifier(self) -> bytes:
+        return self._make("icai_result_classifier")
+
+    def save_classifier(self, path: str | os.PathLike[str], names: Mapping[str, str] | None = None) -> None:
+        """Write the file with which `like` sorts later images into these groups. `names` corrects their descriptions."""
+        write_output(path, "json", lambda: self.classifier(names), self._inputs)
+
+    def predict(self, images: Image | Iterable[Image], **options: Option) -> npt.NDArray[np.int32]:
+        """The label of the group that each new image fits, or -1. For its probability or for new groups, call
+        cluster(images, like=result)."""
+        if not self._origin.sort:
+            raise InvalidInputError("Only groups of images can take new images. For embeddings, see neighbours().")
+        found = self._origin.sort(images, like=self, thumbnails=False, **options)
+        labels = {group.description or str(group.label): group.label for group in self.groups}
+        return np.array([*(labels.get(group.description, -1) for group in found.groups), -1], np.int32)[found.labels]
+
+    def cut(self, n: int) -> Result:
+        """The same images in `n` groups with new names, as with `clusters=n`. Nothing is embedded again."""
+        if not self._origin.regroup:
+            raise InvalidInputError("This result cannot be cut. Call cluster() with clusters=n instead.")
+        return self._origin.regroup(self, n)
+
+    def _per_input(self, rows: npt.NDArray[Any]) -> npt.NDArray[Any]:
+        """The rows of the readable images, with NaN for the others."""
+        spread = np.full((len(self), rows.shape[1]), np.nan, rows.dtype)
+        spread[~np.isnan(self.probabilities)] = rows
+        return spread
+
+    def _readable_embeddings(self) -> npt.NDArray[np.float32]:
+        if self._origin.vectors is not None:
+            return self._origin.vectors
+        dimensions = ctypes.c_size_t()
+        address = native.library.icai_result_embeddings(self._result, ctypes.byref(dimensions))
+        return rows_at(address, int((~np.isnan(self.probabilities)).sum()), dimensions.value)
+
+    @cached_property
+    def embeddings(self) -> npt.NDArray[np.float32]:
+        """The vectors that were grouped, one per image. With SigLIP, they join both models' embeddings and the scores of
+        names, so they differ from embed()'s, and can only be compared within one result."""
+        return self._per_input(self._readable_embeddings())
+
+    @cached_property
+    def coordinates(self) -> npt.NDArray[np.float64]:
+        """Each image's x and y on a map of the embeddings (t-SNE), from -1 to 1."""
+        return self._per_input(lay_out(self._readable_embeddings()))
+
+    def plot(self, *, thumbnails: int = 60, ax: Any = None) -> Any:
+        """Draw the map with the groups' names and up to this many thumbnails. Returns Matplotlib's Axes, which are new unless
+        `ax` is given. Images that were not given by path show only if cluster() made their thumbnails."""
+        is_readable = ~np.isnan(self.probabilities)
+        names = [group.description or str(group.label) for group in self.groups]
+        return draw_map(self.coordinates[is_readable], self.labels[is_readable], names, self._pixels, thumbnails, ax)
+
+    def _pixels(self, number: int, side: int) -> Pixels | None:
+        rgb, width, height = np.empty(3 * side * side, np.uint8), ctypes.c_uint32(), ctypes.c_uint32()
+        try:
+            native.call("icai_result_pixels", self._result, number, side, pointer(rgb), ctypes.byref(width), ctypes.byref(height))
+        except Error:  # its dot is still there
+            return None
+        return rgb[:3 * width.value * height.value].reshape(height.value, width.value, 3)
 
     @cached_property
     def document(self) -> dict[str, Any]:
@@ -173,6 +269,12 @@ class Result:
     def errors(self) -> dict[str, str]:
         """The error message of each unreadable image."""
         return {error["file"]: error["reason"] for error in self.document["errors"]}
+
+    @property
+    def descriptions(self) -> dict[str, Description]:
+        """What each image shows, if cluster() was called with `describe_images=True`."""
+        return {image["id"]: Description(image["description"], *map(image.get, _ATTRIBUTES))
+                for image in self.document["images"] if "description" in image}
 
     @property
     def places(self) -> dict[str, Place]:
@@ -222,7 +324,9 @@ class Result:
             return table.drop(columns=["description", "error"])
         scores = {name: {"flags": quality.flags, **quality.scores} for name, quality in self.quality.items()}
         facts = pd.DataFrame({**image, **image.get("place", {}), **scores.get(image["id"], {})} for image in self.document["images"])
-        facts = facts.rename(columns={"id": "image"}).drop(columns=["place", "quality"], errors="ignore")
+        if "description" in facts:
+            facts = facts.assign(**{name: facts.get(name) for name in _ATTRIBUTES})
+        facts = facts.rename(columns={"id": "image", "description": "image_description"}).drop(columns=["place", "quality"], errors="ignore")
         table = table.merge(facts.drop(columns=["cluster", "probability", "outlier_score", "noise"]), on="image", how="left")
         return table.assign(theme=[self.groups[label].theme if label >= 0 else None for label in self.labels])
 

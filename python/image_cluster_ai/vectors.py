@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-"""Clustering and nearest neighbours for embeddings from any source."""
+"""Clustering, maps and nearest neighbours for embeddings from any source."""
 
 import ctypes
 from typing import Any
@@ -23,6 +23,11 @@ def as_rows(vectors: npt.ArrayLike) -> npt.NDArray[np.float32]:
     return rows
 
 
+def rows_at(address: int, n: int, dimensions: int) -> npt.NDArray[np.float32]:
+    """A view of the library's own numbers, to be copied before it frees them."""
+    return np.ctypeslib.as_array(ctypes.cast(address, ctypes.POINTER(ctypes.c_float)), (n, dimensions))
+
+
 def are_vectors(values: object) -> bool:
     """Whether this is a table of numbers rather than images."""
     return hasattr(values, "__array__") and np.ndim(values) == 2
@@ -36,6 +41,15 @@ def cluster_vectors(vectors: npt.ArrayLike, progress: bool, options: dict[str, O
     with watch(progress) as watching:
         watching.call("icai_cluster_vectors", pointer(rows), *rows.shape, texts, watching.monitor, ctypes.byref(result))
     return result
+
+
+def lay_out(vectors: npt.ArrayLike) -> npt.NDArray[np.float64]:
+    """An x and a y for each row."""
+    rows = as_rows(vectors)
+    points = np.empty((len(rows), 2), np.float64)
+    with watch(False) as watching:
+        watching.call("icai_map", pointer(rows), *rows.shape, watching.monitor, pointer(points))
+    return points
 
 
 def neighbours(vectors: npt.ArrayLike, queries: npt.ArrayLike, k: int = 10,

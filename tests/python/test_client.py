@@ -44,6 +44,22 @@ class Served(unittest.TestCase):
         cls.url = f"http://127.0.0.1:{server.port}/"
         cls.ica = client.Client(cls.url, key=key)
 
+    def test_a_result_sorts_the_next_delivery(self):
+        first = self.ica.cluster([*SAMPLES[:4], *SAMPLES[10:14]], clusters=2, save_classifier=True, describe_images=True)
+        self.assertEqual(list(first.descriptions), first.images)
+        self.assertEqual(list(first.predict([SAMPLES[0], SAMPLES[10]])), [first.labels[0], first.labels[4]])
+        with tempfile.TemporaryDirectory() as folder:
+            saved = pathlib.Path(folder, "saved")
+            self.ica.cluster([SAMPLES[0]], like=first, new_groups=True, save_classifier=saved)
+            self.assertEqual(json.loads(saved.read_bytes()), first.document["classifier"])
+            with self.assertRaisesRegex(client.Error, "cannot be used with"):
+                self.ica.cluster(SAMPLES[:2], like=saved, clusters=2)
+            saved.write_text("[" + "0," * 300_000 + "0]")
+            with self.assertRaisesRegex(client.Error, "not a saved classifier"):
+                self.ica.cluster(SAMPLES[:2], like=saved)
+        with self.assertRaisesRegex(client.Error, 'needs "like"'):
+            self.ica.cluster(SAMPLES[:2], new_groups=True)
+
     def test_images_are_grouped(self):
         given = [SAMPLES[0], b"no image", *SAMPLES[5:9], SAMPLES[0]]
         result = self.ica.cluster(given, strategy="kmeans", clusters=2, thumbnails=True)

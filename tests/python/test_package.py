@@ -34,7 +34,7 @@ class Documentation(unittest.TestCase):
         text = (ROOT / "docs/python.md").read_text(encoding="utf-8")
         notebook = json.loads((ROOT / "docs/python.ipynb").read_text(encoding="utf-8"))
         examples = re.findall(r"```python\n(.*?)```", text, re.DOTALL)
-        self.assertEqual(len(examples), 10)
+        self.assertEqual(len(examples), 12)
         examples.append(f"import os; os.chdir({str(ROOT / 'docs')!r})")
         examples += ["".join(cell["source"]) for cell in notebook["cells"] if cell["cell_type"] == "code"]
         with tempfile.TemporaryDirectory() as folder:
@@ -47,6 +47,63 @@ class Documentation(unittest.TestCase):
             self.assertIn("30 images in 6 groups", done.stdout)
             self.assertIn("30 images exported", done.stdout)
             self.assertIn("<title>", pathlib.Path(folder, "groups.html").read_text(encoding="utf-8"))
+
+
+class Results(unittest.TestCase):
+    @classmethod
+    def setUpClass(cls):
+        cls.given = [*(photo for photo in SAMPLES if "5" not in photo.stem), ROOT / "README.md", SAMPLES[0].read_bytes()]
+        cls.result = ica.cluster(cls.given, describe_images=True, thumbnails=True)
+
+    def test_the_embeddings_give_the_same_groups_and_a_map(self):
+        result, is_read = self.result, np.arange(26) != 24
+        for rows in result.embeddings, result.coordinates:
+            np.testing.assert_array_equal(np.isfinite(rows).all(axis=1), is_read)
+        again = ica.cluster(result.embeddings[is_read])
+        self.assertEqual(len({*zip(again.labels, result.labels[is_read], strict=True)}), len(result.groups))
+        np.testing.assert_array_equal(again.coordinates, result.coordinates[is_read])
+        self.assertEqual((len(again.cut(2).groups), "embeddings" in again.reason), (2, True))
+        with self.assertRaisesRegex(ica.InvalidInputError, "Only groups of images"):
+            again.predict(SAMPLES)
+
+    def test_a_cut_is_like_another_run(self):
+        cut, run = self.result.cut(9).cut(3), ica.cluster(self.given, clusters=3, thumbnails=True)
+        for name in "groups", "images", "errors", "duplicates", "thumbnails", "quality":
+            self.assertEqual(getattr(cut, name), getattr(run, name), name)
+        self.assertEqual(len(cut.duplicates), 1)
+
+    def test_new_images_are_predicted_and_corrected_names_are_saved(self):
+        labels = dict(zip(self.result.images, self.result.labels, strict=True))
+        predicted = self.result.predict([SAMPLES[4], SAMPLES[14], b"no image"])
+        self.assertEqual(list(predicted), [labels[str(SAMPLES[0])], labels[str(SAMPLES[10])], -1])
+        with tempfile.TemporaryDirectory() as folder:
+            self.result.save_classifier(f"{folder}/saved", {self.result.groups[predicted[1]].description: "Time"})
+            self.assertEqual(ica.cluster([SAMPLES[14]], like=f"{folder}/saved").groups[0].description, "Time")
+        with self.assertRaisesRegex(ica.InvalidInputError, 'No group is called "typo"'):
+            self.result.classifier({"typo": "Time"})
+
+    def test_images_are_described(self):
+        own = self.result.descriptions[str(SAMPLES[10])]
+        self.assertIn("clock", own.kind)
+        row = self.result.to_pandas().set_index("image").loc[str(SAMPLES[10])]
+        self.assertEqual((row.image_description, row.kind), (own.text, own.kind))
+
+    def test_the_plot_has_names_and_pictures_of_any_kind_of_file(self):
+        axes = self.result.plot(thumbnails=8)
+        self.assertEqual({text.get_text() for text in axes.texts}, {group.description for group in self.result.groups})
+        self.assertEqual(len(axes.artists), 8)
+        axes.figure.savefig(io.BytesIO())
+        with tempfile.TemporaryDirectory() as folder:
+            for mode in "L", "RGBA":
+                PIL.open(SAMPLES[0]).convert(mode).save(f"{folder}/{mode}.png")
+            pictures = [artist.offsetbox.get_data() for artist in ica.cluster(folder).plot().artists]
+        self.assertEqual(sorted(bool((picture[..., 0] == picture[..., 2]).all()) for picture in pictures), [False, True])
+
+    def test_errors_name_their_file_or_model(self):
+        with self.assertRaisesRegex(ica.Error, "^a game controller: No such file"):
+            ica.embed(["a game controller"])
+        with self.assertRaisesRegex(ica.InvalidInputError, "efficientnet-lite2 has no text encoder"):
+            ica.embed_text("a mug", model="efficientnet-lite2")
 
 
 class Images(unittest.TestCase):
