@@ -121,6 +121,8 @@ class Guides(unittest.TestCase):
 
         self.assertIn("coffee mugs", self.step("cluster"))
         self.assertIn("coffee mugs", (self.home / "preview.html").read_text(encoding="utf-8"))
+        self.step("--describe-images")
+        self.assertIn("clock", next(row["image_description"] for row in self.table("titles.csv") if "clock-1" in row["path"]))
         self.step("collections add")
         self.assertIn("mug-1.jpg", self.groups("shop")["Gifts"])
         kinds = self.groups("shop")
@@ -157,6 +159,8 @@ class Guides(unittest.TestCase):
         shutil.copy(products / "mug-2.jpg", self.home / "delivery")
         self.step("--like")
         self.assertEqual(len(list(self.home.glob("delivery-sorted/Aisle 7/mug-2.jpg"))), 1)
+        self.assertIn("clock", self.step("save_classifier"))
+        self.assertRegex(self.step("new_groups"), r"mug-2.jpg\tMugs\t")
         self.assertEqual(self.blocks, [])
 
     def test_dataset(self):
