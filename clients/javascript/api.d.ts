@@ -1015,6 +1015,7 @@ export interface components {
                 images: number[];
             }[];
         };
+        /** @description Groups as a file, which sorts later images into them if it is given as `like`. */
         Classifier: {
             /** @description The version of the file format: 1. */
             format: number;

@@ -40,7 +40,7 @@ class Documentation(unittest.TestCase):
         with tempfile.TemporaryDirectory() as folder:
             shutil.copytree(ROOT / "samples", pathlib.Path(folder, "photos"))
             done = subprocess.run(
-                [*PYTHON, "-c", "\n".join(examples)], cwd=folder, capture_output=True, text=True, check=False,
+                [*PYTHON, "-c", "\n".join(["import pyexpat", *examples])], cwd=folder, capture_output=True, text=True, check=False,
                 env={**os.environ, "HOME": folder, "TMPDIR": folder, "XDG_DATA_HOME": folder, "XDG_CACHE_HOME": folder, "ICA_NO_CACHE": "0",
                      "PYTHONPATH": os.pathsep.join(PACKAGES)})
             self.assertEqual(done.returncode, 0, done.stderr)
@@ -312,6 +312,8 @@ if __name__ == "__main__":
         print(f"skipped: {REASON}")
         sys.exit(77)
     sys.path[:0] = PACKAGES
+    # Started through ASan's loader, Python would share the library's expat, which may be too old for Matplotlib's imports.
+    importlib.import_module("pyexpat")
     import image_cluster_ai as ica
     import numpy as np
     import PIL.Image as PIL

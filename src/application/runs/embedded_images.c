@@ -47,7 +47,8 @@ enum ica_status ica_run_embed_images(struct ica_run *run,
     const struct ica_engine *engine = &run->context.engine;
     out->requested = options;
     out->options = *options;
-    out->fills_folders = run->extras.fills_folders;
+    out->fills_folders = /* no image joins an event later */
+        run->extras.fills_folders && options->clustering.strategy != ICA_STRATEGY_EVENTS;
     enum ica_status status = ica_engine_settle_options(engine, &out->options, &out->describer, err);
     status = status ? status : ica_run_collect(run, &out->features, result, err);
     if (!status && run->facts.add) {

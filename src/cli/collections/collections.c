@@ -137,8 +137,9 @@ enum ica_status ica_command_collections(struct ica_program *program,
         verb->run != ica_collections_add_verb && verb->run != ica_collections_update_verb) {
         ica_complain("--faces is ignored: it is for `collections add` and `collections update`");
     }
-    /* An export may have to update the collection. */
-    const bool needs_models = verb->needs & MODELS || *settings->copy_to || *settings->link_to;
+    /* An export may have to update the collection, or to describe its images. */
+    const bool needs_models = verb->needs & MODELS || *settings->copy_to || *settings->link_to ||
+                              settings->describe_images;
     ica_interrupt_watch();
     if (!status && !(verb->needs & CLOSED)) {
         status = program->open_collections(program, settings, needs_models, &command.tools, err);
