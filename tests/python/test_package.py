@@ -26,6 +26,7 @@ os.environ["IMAGE_CLUSTER_AI_HOME"] = str(PROGRAM.parent.parent)
 import pinned_tools
 from camera_roll import PHONE, with_exif
 from server import PYTHON
+from tiny_siglip import SIGLIP, install_stand_in
 
 
 class Documentation(unittest.TestCase):
@@ -98,6 +99,14 @@ class Results(unittest.TestCase):
                 PIL.open(SAMPLES[0]).convert(mode).save(f"{folder}/{mode}.png")
             pictures = [artist.offsetbox.get_data() for artist in ica.cluster(folder).plot().artists]
         self.assertEqual(sorted(bool((picture[..., 0] == picture[..., 2]).all()) for picture in pictures), [False, True])
+
+    def test_each_text_gets_its_own_row_from_siglip(self):
+        with tempfile.TemporaryDirectory() as folder:
+            engine = ica.Engine(**install_stand_in(pathlib.Path(folder), "siglip"))
+            rows = engine.embed_text(["a mug", "a clock on a wall"])
+            np.testing.assert_allclose(engine.embed_text("a clock on a wall", model=SIGLIP), rows[1:], atol=1e-3)
+        self.assertEqual(rows.shape, (2, 768))
+        self.assertFalse(np.allclose(*rows, atol=1e-3))
 
     def test_errors_name_their_file_or_model(self):
         with self.assertRaisesRegex(ica.Error, "^a game controller: No such file"):
