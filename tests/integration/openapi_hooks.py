@@ -11,6 +11,7 @@ from hypothesis import strategies
 IMAGES = os.path.join(os.path.dirname(os.path.abspath(__file__)), "..", "data", "images")
 # Too many pixels, a format that is refused, and a file without a picture in it.
 NOT_TAKEN = ("60000x60000", "half-floats", "layers-only")
+FLAGS = ("preview", "describe_images", "save_classifier")
 
 
 def images():
@@ -62,7 +63,7 @@ def filter_failure(_context, failure, case, response):
         return len(case.body["key"].encode()) <= 63  # the limit is in bytes; a schema counts characters
     if kind == "AcceptedNegativeData" and (response.status_code == 412 or case.path.endswith("/images")):
         return False  # it is refused, for another reason; any bytes may be sent, and are looked at later
-    if kind == "AcceptedNegativeData" and isinstance(case.body, dict) and str(case.body.get("preview")) in ("0", "1"):
+    if kind == "AcceptedNegativeData" and isinstance(case.body, dict) and any(str(case.body.get(flag)) in ("0", "1") for flag in FLAGS):
         return False  # a form has only text, and these are spellings of a flag
     refused = is_stream(response) and b"event: error\n" in response.content
     return not ((refused or has_list(case.operation, case.body))

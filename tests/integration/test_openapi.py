@@ -342,6 +342,7 @@ class Generated(TestCase):
         del options["by"], options["into"]  # depend on the vocabulary and the strategy
         del options["group_sizes"], options["ungrouped"]  # must add up to the number of files, which no schema can say
         del options["sheets"]  # must precede the files
+        del options["like"], options["new_groups"]  # need a classifier with its checksum
         for name in ("ClusterForm", "ClusterImagesForm"):
             schemas[name]["properties"]["files"]["maxItems"] = self.MAX_IMAGES
         path = os.path.join(folder, "openapi.json")
