@@ -20,7 +20,7 @@
 #include "domain/vectors/dot.h"
 
 #define LARGE_PART 0.3 /* chosen on the sets of bench/quality.md */
-#define KIND_SHARE 0.2 /* of a folder, for a kind that deserves its own */
+#define KIND_SHARE 0.2 /* a kind with this share of a folder deserves its own folder */
 #define MIN_KIND   3   /* images */
 
 struct choice {

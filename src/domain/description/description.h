@@ -81,7 +81,7 @@ static inline const char *ica_attribute_name(enum ica_attribute attribute)
 /* What one image shows. */
 struct ica_image_description {
     char text[ICA_MAX_IMAGE_DESCRIPTION];            /* "red knitted turtleneck"; "" if unknown */
-    char attributes[ICA_N_ATTRIBUTES][ICA_MAX_NAME]; /* in English; "" unless it is sure */
+    char attributes[ICA_N_ATTRIBUTES][ICA_MAX_NAME]; /* English words; "" where in doubt */
     bool is_delicate; /* people or a medical image: a caption might guess at age or a diagnosis */
 };
 

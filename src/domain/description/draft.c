@@ -14,7 +14,7 @@ struct writer {
     enum ica_language language;
     struct ica_draft draft;
     const struct ica_noun *noun;
-    bool is_single; /* that noun stands in the singular */
+    bool is_single; /* the noun is written in the singular */
     char words[ICA_MAX_DESCRIPTION];
 };
 
