@@ -81,15 +81,16 @@ test("a table that is made without the describer is the same", () => {
 
 pageTest("a one-off result is exported alike", () => `${server.url}#/`, { widths: [1440] }, async (page) => {
   const client = new Client(page);
-  // The black photo pairs up with the dark one, and the command line gives such a pair no folder.
-  const files = readdirSync(photos.path).filter((name) => ![roll.video, roll.black].includes(name)).map((name) => join(photos.path, name));
+  const files = readdirSync(photos.path).filter((name) => name !== roll.video).map((name) => join(photos.path, name));
   const images = files.filter((path) => !path.endsWith(".AAE"));
   await client.startByHand();
   await client.fileInput.setInputFiles(files);
   await client.waitForChosen(images.length);
   await client.startAndWait();
-  const untitled = (lines) => lines.map((line) => line.replace(/^(\d+) [^/]*/, "$1")); // Folders that can be added to get broader names.
-  assert.deepEqual(untitled(await archivedBy(client, "export.numberedFolders")), untitled(copiedBy("subjects", "cluster", ...images)));
+  // Only the command line gives folders broader names, and gives no folder to two unrelated photos.
+  const archived = (await archivedBy(client, "export.numberedFolders"))
+    .map((line) => line.replace("00 coffee mugs/", "00 cups and mugs/").replace("07 unnamed group, Berlin/", "unclustered/")).sort();
+  assert.deepEqual(archived, copiedBy("subjects", "cluster", ...images));
   await client.groupBy(t("byEvent.title"));
   assert.deepEqual(await archivedBy(client, "export.datedFolders"), copiedBy("events", "cluster", "--strategy", "events", ...images));
 });

@@ -144,8 +144,7 @@ class PlainBaselines(unittest.TestCase):
         colours = dict(line.split("\t") for line in lines if not line.startswith("#"))
         files = [f"{photo.file.parent.name}/{photo.file.name}" for photo in photo_sets.manifest("clothing")]
         groups = cluster(CLOTHING, "--by", "subject,colour")
-        n_moved = sum(min(len(group.rows - whole.rows) for whole in cluster(CLOTHING)) for group in groups)
-        self.assertLess(n_moved, 0.03 * len(CLOTHING))  # only those that are surely of another kind
+        self.assertTrue(all(any(group.rows <= whole.rows for whole in cluster(CLOTHING)) for group in groups))
         self.assertLessEqual({"black shoes", "blue dresses", "blue T-shirts"}, {group.name for group in groups})
         n_right = sum(group.name.split()[0] in colours.get(files[int(row)], "").split("|") for group in groups for row in group.rows)
         self.assertGreater(n_right / len(colours), 0.78)
