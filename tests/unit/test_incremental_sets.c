@@ -4,6 +4,7 @@
 
 #include <math.h>
 #include <stdlib.h>
+#include <string.h>
 
 #include "domain/clustering/duplicates/incremental_sets.h"
 
@@ -22,6 +23,7 @@ struct library {
     int64_t n_versions;
     uint32_t random;
     size_t n_loaded; /* miniatures that were asked for */
+    bool has_look_alikes;
 };
 
 static unsigned next_random(struct library *library, unsigned below)
@@ -49,13 +51,29 @@ static enum ica_status read_vector(void *context, struct ica_vector_key key, flo
     return ICA_OK;
 }
 
+static size_t n_reads;
+
+/* Flat pictures of different brightness: no two are copies, so every close pair is compared. */
+static bool read_flat(const struct ica_miniature_source *self, uint64_t place, uint8_t *samples,
+                      size_t size)
+{
+    (void)self;
+    memset(samples, (int)place, size);
+    n_reads++;
+    return true;
+}
+
 static enum ica_status count_loads(void *context, const size_t rows[], size_t n,
                                    struct ica_miniature miniatures[], struct ica_error *err)
 {
-    (void)rows;
-    (void)miniatures;
+    static const struct ica_miniature_source shelf = {read_flat};
+    struct library *library = context;
     (void)err;
-    ((struct library *)context)->n_loaded += n;
+    for (size_t i = 0; i < n && library->has_look_alikes; i++) {
+        miniatures[rows[i]] =
+            (struct ica_miniature){.shelf = &shelf, .place = rows[i], .width = 8, .height = 8};
+    }
+    library->n_loaded += n;
     return ICA_OK;
 }
 
@@ -147,11 +165,30 @@ static void test_only_a_new_image_is_compared_and_that_can_be_cancelled(void **s
     free(sets.items);
 }
 
+static void test_look_alikes_are_read_once_each(void **state)
+{
+    struct library library = {.has_look_alikes = true};
+    struct ica_compared_images sets = {0};
+    (void)state;
+    for (size_t n = 100; n <= 110; n += 10) { /* a full search, then one of a few new images */
+        struct ica_compared_images known = sets;
+        for (size_t i = known.n; i < n; i++) {
+            put(&library, i, 0);
+        }
+        n_reads = 0;
+        assert_int_equal(update(&library, known, NULL, &sets), ICA_OK);
+        assert_int_equal(n_reads, n);
+        free(known.items);
+    }
+    free(sets.items);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(test_updates_equal_a_full_computation),
         cmocka_unit_test(test_only_a_new_image_is_compared_and_that_can_be_cancelled),
+        cmocka_unit_test(test_look_alikes_are_read_once_each),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -22,6 +22,27 @@
 #define ALL_CHECKS 1500 /* up to this many rows, check all candidates, as in close_pairs.c */
 #define MAX_CHECKS 32   /* candidates per new row above that size */
 
+/* Load the miniatures of `n` rows, which are compared among `n_compared`. Where all pairs may be
+ * checked, their samples go into `memory`: a set of look-alikes would otherwise read each from the
+ * database once for every other image. */
+static enum ica_status load_rows(const struct ica_duplicate_search *search, const size_t rows[],
+                                 size_t n, size_t n_compared, struct ica_miniature miniatures[],
+                                 struct ica_scratch *memory, struct ica_error *err)
+{
+    enum ica_status status = search->load(search->context, rows, n, miniatures, err);
+    for (size_t i = 0; i < n && n_compared <= ALL_CHECKS && !status; i++) {
+        struct ica_miniature *miniature = &miniatures[rows[i]];
+        const struct ica_miniature_source *shelf = miniature->shelf;
+        size_t size = ica_miniature_size(miniature);
+        uint8_t *samples = shelf ? ica_scratch_array(memory, size, 1) : NULL;
+        if (samples && shelf->read(shelf, miniature->place, samples, size)) {
+            miniature->samples = samples;
+            miniature->shelf = NULL;
+        }
+    }
+    return status;
+}
+
 struct candidate {
     size_t row;
     double distance;
@@ -31,6 +52,7 @@ struct candidate {
 struct batch {
     const struct ica_duplicate_search *search;
     struct ica_miniature *miniatures;
+    struct ica_scratch *memory; /* for their samples */
     struct ica_disjoint_sets *sets;
     const size_t *rows;
     size_t n_rows;
@@ -107,7 +129,8 @@ static enum ica_status load_miniatures(struct batch *batch, struct ica_error *er
         }
         batch->is_needed[row] = false;
     }
-    return search->load(search->context, batch->needed, n, batch->miniatures, err);
+    return load_rows(search, batch->needed, n, search->matrix->n, batch->miniatures, batch->memory,
+                     err);
 }
 
 /* In canonical order, like the search of all pairs: comparing pictures is not quite symmetric. */
@@ -166,13 +189,15 @@ static enum ica_status join_batch(struct batch *batch, struct ica_error *err)
  * ica_duplicate_sets_update(). */
 static enum ica_status join_new_rows(const struct ica_duplicate_search *search, const size_t rows[],
                                      size_t n, struct ica_miniature miniatures[],
-                                     struct ica_disjoint_sets *sets, struct ica_error *err)
+                                     struct ica_scratch *memory, struct ica_disjoint_sets *sets,
+                                     struct ica_error *err)
 {
     const struct ica_vector_matrix *matrix = search->matrix;
     size_t most = ica_size_min(n, BATCH);
     struct ica_scratch scratch = {0};
     struct batch batch = {.search = search,
                           .miniatures = miniatures,
+                          .memory = memory,
                           .sets = sets,
                           .max_checks = matrix->n <= ALL_CHECKS ? matrix->n : MAX_CHECKS};
     batch.other_rows = ica_scratch_array(&scratch, matrix->n, sizeof *batch.other_rows);
@@ -204,6 +229,7 @@ struct update {
     const struct ica_duplicate_search *search;
     struct ica_disjoint_sets sets;
     struct ica_miniature *miniatures; /* per row: thumbnail for confirmation, loaded on demand */
+    struct ica_scratch *memory;       /* for their samples */
     enum row_state *states;           /* per row */
     size_t *rows;                     /* room for all rows */
     size_t *row_of;                   /* per known image: its row, if it is unchanged */
@@ -271,7 +297,7 @@ static enum ica_status join_among(struct update *update, size_t n, struct ica_er
         return ICA_OK;
     }
     enum ica_status status =
-        search->load(search->context, update->rows, n, update->miniatures, err);
+        load_rows(search, update->rows, n, n, update->miniatures, update->memory, err);
     if (!status && !ica_index_sort(update->rows, n, compare_rows, &all)) {
         status = ica_error_nomem(err, "near-duplicates");
     }
@@ -301,9 +327,10 @@ static enum ica_status compare(struct update *update, struct ica_error *err)
     }
     enum ica_status status = join_among(update, select_rows(update, 1U << ROW_IN_BROKEN_SET), err);
     size_t n_new = select_rows(update, 1U << ROW_NEW);
-    return status || n_new == 0 ? status
-                                : join_new_rows(update->search, update->rows, n_new,
-                                                update->miniatures, &update->sets, err);
+    return status || n_new == 0
+               ? status
+               : join_new_rows(update->search, update->rows, n_new, update->miniatures,
+                               update->memory, &update->sets, err);
 }
 
 static void write_sets(struct update *update, struct ica_compared_image items[])
@@ -327,7 +354,7 @@ enum ica_status ica_duplicate_sets_update(const struct ica_duplicate_search *sea
 {
     size_t n = search->matrix->n;
     struct ica_scratch scratch = {0};
-    struct update update = {.search = search};
+    struct update update = {.search = search, .memory = &scratch};
     update.miniatures = ica_scratch_array(&scratch, n, sizeof *update.miniatures);
     update.states = ica_scratch_array(&scratch, n, sizeof *update.states);
     update.rows = ica_scratch_array(&scratch, n, sizeof *update.rows);
