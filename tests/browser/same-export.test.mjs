@@ -87,9 +87,9 @@ pageTest("a one-off result is exported alike", () => `${server.url}#/`, { widths
   await client.fileInput.setInputFiles(files);
   await client.waitForChosen(images.length);
   await client.startAndWait();
-  // Only the command line gives folders broader names, and gives no folder to two unrelated photos.
+  // The archive has the names that the page shows. Later runs sort into the command's folders, so those have broader ones.
   const archived = (await archivedBy(client, "export.numberedFolders"))
-    .map((line) => line.replace("00 coffee mugs/", "00 cups and mugs/").replace("07 unnamed group, Berlin/", "unclustered/")).sort();
+    .map((line) => line.replace("00 coffee mugs/", "00 cups and mugs/")).sort();
   assert.deepEqual(archived, copiedBy("subjects", "cluster", ...images));
   await client.groupBy(t("byEvent.title"));
   assert.deepEqual(await archivedBy(client, "export.datedFolders"), copiedBy("events", "cluster", "--strategy", "events", ...images));

@@ -47,8 +47,8 @@ static enum ica_status follow_cut(struct ica_run_scores *scores, struct ica_visu
     return ICA_OK;
 }
 
-/* Among few images, two strangers share some broad name by chance, and a folder would make that
- * last. Then the clustering is replaced by one without them. */
+/* Among few images, two strangers share some broad name by chance. Then the clustering is
+ * replaced by one without such pairs. */
 static enum ica_status dissolve_odd_pairs(struct ica_run_scores *scores,
                                           const struct ica_features *features,
                                           const struct ica_clustering_options *options,
@@ -119,7 +119,7 @@ enum ica_status ica_run_cluster(struct ica_embedded_images *images,
     status = status ? status
                     : ica_clustering_of_found(features, &found, options, scores->work, out, err);
     bool is_other_cut = options->n_clusters > 0 || options->granularity != 0;
-    if (!status && images->fills_folders && !is_other_cut) {
+    if (!status && !is_other_cut) {
         status = dissolve_odd_pairs(scores, features, options, out, err);
     }
     status = status ? status : follow_cut(scores, &visual, out, is_other_cut, labels, err);
