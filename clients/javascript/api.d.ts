@@ -828,6 +828,22 @@ export interface components {
             /** @description All images; 0 while the mode is `off`. */
             total: number;
         };
+        /** @description What one image shows. The attributes are in English, and present only if they are sure. */
+        ImageDescription: {
+            /**
+             * @description Empty if nothing is recognised.
+             * @example red knitted turtleneck
+             */
+            description: string;
+            /** @description The noun of `description`. */
+            kind?: string;
+            /** @description The subject's colour. */
+            colour?: string;
+            /** @description Its material. */
+            material?: string;
+            /** @description Its pattern. */
+            pattern?: string;
+        };
         /** @description The text in one image. */
         ImageText: {
             /** @description Plain text, from top to bottom. Empty if the image has none or was not read. */
@@ -2787,6 +2803,7 @@ export type Person = components['schemas']['Person'];
 export type TextMode = components['schemas']['TextMode'];
 export type TextChange = components['schemas']['TextChange'];
 export type TextState = components['schemas']['TextState'];
+export type ImageDescription = components['schemas']['ImageDescription'];
 export type ImageText = components['schemas']['ImageText'];
 export type People = components['schemas']['People'];
 export type PeopleChange = components['schemas']['PeopleChange'];

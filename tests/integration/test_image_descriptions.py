@@ -5,6 +5,7 @@ import io
 import json
 import unittest
 
+from collection_server import Keeper
 from test_contact_sheets import SAMPLES, Case, content_of, flags, run, serving, summary
 from test_openai import completion, stand_in
 from test_sidecars import exiftool, tags
@@ -50,7 +51,7 @@ class Offline(Case):
         self.assertEqual((self.folder / "out/clock-1.jpg.xmp").read_text(encoding="utf-8").count("<dc:description>"), 1)
 
 
-class WithServer(unittest.TestCase):
+class WithServer(Case):
     def test_it_writes_them_from_one_sheet(self):
         titles = [f"=brass item {letter}x" for letter in "abcdef"]
         with serving(["clocks", "mugs", *titles]) as server:
@@ -66,6 +67,28 @@ class WithServer(unittest.TestCase):
             described = self.ask(server)
         self.assertIn("clock", described["images"][0]["description"])
         self.assertIn("6 of 6 images keep their built-in description", self.warnings)
+
+    def test_it_writes_a_collections_but_never_for_one_image_of_the_api(self):
+        photos, store = self.folder / "photos", ("--collections", self.folder / "store")
+        photos.mkdir()
+        for photo in PHOTOS:
+            photo.copy_into(photos)
+        titles = [f"brass item {letter}x" for letter in "abcdef"]
+        with serving(["clocks", "mugs", *titles]) as server:
+            run("collections", "add", photos, "--clusters", "2", *store, *flags(server))
+            n_requests = len(server.requests)
+            show = ("collections", "show", "photos", "--describe-images", "-f", "json", *store)
+            offline = json.loads(run(*show).stdout)["images"]
+            with Keeper(*map(str, store), *flags(server)) as keeper:
+                path = "/v1/collections/" + keeper.get("/v1/collections")["collections"][0]["id"]
+                asked = {name: keeper.get(f"{path}/images/{number}/description") for number, name in keeper.names(path).items()}
+                self.assertEqual(keeper.request("GET", path + "/images/99/description").status, 404)
+            fields = ("description", "kind", "colour", "material", "pattern")
+            self.assertEqual(asked, {image["id"]: {key: image[key] for key in fields if key in image} for image in offline})
+            self.assertEqual(len(server.requests), n_requests)
+            shown = json.loads(run(*show, *flags(server)).stdout)
+            self.assertEqual(len(server.requests), n_requests + 1)
+        self.assertEqual(sorted(image["description"] for image in shown["images"]), titles)
 
     def ask(self, server):
         done = run("cluster", *PHOTOS, "--describe-images", "-f", "json", "--clusters", "2", *flags(server))

@@ -16,6 +16,7 @@
 #include "application/collections/grouping_import.h"
 #include "application/collections/grouping_settings.h"
 #include "application/collections/naming/group_names.h"
+#include "application/collections/naming/image_descriptions.h"
 #include "application/collections/naming/single_themes.h"
 #include "application/collections/shown_images.h"
 #include "application/media/copy_confirmation.h"
@@ -500,44 +501,6 @@ find_scores(struct ica_collection_result *out, struct ica_collections *collectio
                           err);
 }
 
-/* The run is one of its own, because the groups' scores may be stored, and a large collection is
- * scored without SigLIP's embeddings. */
-static enum ica_status describe_images(struct ica_result *result,
-                                       struct ica_collections *collections,
-                                       const struct ica_snapshot *snapshot,
-                                       const struct ica_result_options *result_options,
-                                       const struct ica_shown_images *shown,
-                                       struct ica_grouping_options options, struct ica_error *err)
-{
-    const struct ica_known_groups known = {
-        .of = shown->labels, .n = snapshot->groups[result_options->grouping].n_groups};
-    struct ica_collection_run run;
-    struct ica_result described = {0};
-    options.describer = ICA_NO_DESCRIBER;
-    options.effort = options.effort != ICA_EFFORT_QUICK &&
-                             ica_engine_has_siglip(ica_collections_config(collections)->engine)
-                         ? ICA_EFFORT_BEST
-                         : ICA_EFFORT_QUICK;
-    options.clustering.hierarchy = false;
-    options.clustering.duplicate_threshold = 0;
-    enum ica_status status = ica_collection_run_open(&run, collections, snapshot, shown->numbers,
-                                                     shown->n, false, result_options->monitor, err);
-    status = status ? status : ica_collection_run_add_siglip(&run, collections, err);
-    if (!status && run.n != result->n_images) {
-        status = ica_error_set(err, ICA_ECONFLICT, "The collection is changing. Try again later.");
-    }
-    if (!status) {
-        ica_collection_run_forbid_files(&run);
-        ica_run_set_extras(run.run, (struct ica_run_extras){.describes_images = true});
-        status = ica_run_finish_groups(run.run, known, &options, &described, err);
-    }
-    result->image_descriptions = described.image_descriptions;
-    described.image_descriptions = NULL;
-    ica_result_clear(&described);
-    ica_collection_run_close(&run);
-    return status;
-}
-
 static bool are_all_named(const struct ica_decided_groups *groups,
                           const struct ica_shown_images *shown)
 {
@@ -577,8 +540,8 @@ static enum ica_status build_result(struct ica_collection_result *out,
                         : place_singles(out, collections, snapshot, result_options->grouping, err);
     }
     if (!status && result_options->describes_images) {
-        status = describe_images(&out->result, collections, snapshot, result_options, shown,
-                                 options, err);
+        status = ica_collection_describe_shown(&out->result.image_descriptions, collections,
+                                               snapshot, result_options, shown, err);
     }
     if (status) {
         return status;

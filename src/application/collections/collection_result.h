@@ -29,8 +29,8 @@ struct ica_result_options {
     bool trusts_stamps;   /* do not read files whose size and times are unchanged */
     bool only_names;      /* evidence and covers are not needed, which saves most of the time */
     bool previews;
-    bool describes_images; /* from their stored embeddings */
-    const int64_t *only;   /* the numbers of the images to keep, in any order; NULL: all */
+    bool describes_images;
+    const int64_t *only; /* the numbers of the images to keep, in any order; NULL: all */
     size_t n_only;
     const struct ica_monitor *monitor;
 };

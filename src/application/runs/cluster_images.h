@@ -30,6 +30,13 @@ enum ica_status ica_run_finish_groups(struct ica_run *run, struct ica_known_grou
                                       struct ica_result *result,
                                       struct ica_error *err) ICA_MUST_CHECK;
 
+/* Instead of naming the known groups, only describe each image, into an owned array. Fails
+ * likewise. */
+enum ica_status ica_run_finish_descriptions(struct ica_run *run, struct ica_known_groups known,
+                                            const struct ica_grouping_options *options,
+                                            struct ica_image_description **out,
+                                            struct ica_error *err) ICA_MUST_CHECK;
+
 /* Instead of grouping the images, only ask the describer for ways to sort them. Fails likewise. */
 enum ica_status ica_run_suggest(struct ica_run *run, const struct ica_grouping_options *options,
                                 struct ica_criteria *out, struct ica_error *err) ICA_MUST_CHECK;

@@ -1,9 +1,11 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Analysis routes of a collection: label errors, comparison of groupings, and the 2D map. */
+/* Analysis routes of a collection: label errors, suggestions, descriptions, comparison of
+ * groupings, and the 2D map. */
 #include <stdlib.h>
 
 #include "application/collections/derived/folder_labels.h"
 #include "application/collections/derived/suggested_criteria.h"
+#include "application/collections/naming/image_descriptions.h"
 #include "base/memory.h"
 #include "domain/agreement/agreement.h"
 #include "http/collections/collection_request.h"
@@ -149,6 +151,25 @@ enum MHD_Result ica_http_suggested_by_reply(struct ica_http_request *request)
         &criteria, request->service->config.collections, snapshot, &monitor, &error);
     json_t *answer =
         status ? NULL : json_pack("{s:o}", "suggested_by", ica_json_criteria(&criteria));
+    return ica_http_reply_outcome(request, answer, status, &error);
+}
+
+/* ---- GET /v1/collections/{id}/images/{image}/description ------------------------------------- */
+
+enum MHD_Result ica_http_image_description_reply(struct ica_http_request *request)
+{
+    struct ica_image_description description = {0};
+    struct ica_error error = {0};
+    const struct ica_snapshot *snapshot = ica_http_begin_snapshot(request, NULL, 0, NULL);
+    if (!snapshot) {
+        return ica_http_reply_problem(request);
+    }
+    const struct ica_monitor monitor = ica_http_client_monitor(request);
+    enum ica_status status =
+        ica_collection_describe_image(&description, request->service->config.collections, snapshot,
+                                      ica_http_path_number(request, "image"), &monitor, &error);
+    json_t *answer = json_object();
+    ica_json_add_description(&answer, &description, "description");
     return ica_http_reply_outcome(request, answer, status, &error);
 }
 

@@ -153,6 +153,7 @@ enum MHD_Result ica_http_review_parts_reply(struct ica_http_request *request);
 
 /* insight_routes.c */
 enum MHD_Result ica_http_labels_reply(struct ica_http_request *request);
+enum MHD_Result ica_http_image_description_reply(struct ica_http_request *request);
 enum MHD_Result ica_http_suggested_by_reply(struct ica_http_request *request);
 enum MHD_Result ica_http_comparison_reply(struct ica_http_request *request);
 enum MHD_Result ica_http_map_reply(struct ica_http_request *request);

@@ -21,6 +21,18 @@ json_t *ica_json_agreement(const struct ica_agreement *agreement)
                      agreement->purity);
 }
 
+void ica_json_add_description(json_t **json, const struct ica_image_description *description,
+                              const char *key)
+{
+    ica_json_set(json, key, json_string(description->text));
+    for (enum ica_attribute attribute = 0; attribute < ICA_N_ATTRIBUTES; attribute++) {
+        if (*description->attributes[attribute]) {
+            ica_json_set(json, ica_attribute_name(attribute),
+                         json_string(description->attributes[attribute]));
+        }
+    }
+}
+
 json_t *ica_json_model(const struct ica_model *model)
 {
     const char *separator = *model->name ? "@" : ""; /* a result without images has no model */

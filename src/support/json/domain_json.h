@@ -25,6 +25,10 @@ json_t *ica_json_agreement(const struct ica_agreement *agreement);
 /* The next best names, as an array; NULL when out of memory. */
 json_t *ica_json_suggestions(const struct ica_description *description);
 
+/* Add an image's description as `key`, and each attribute that is sure; see ica_json_set(). */
+void ica_json_add_description(json_t **json, const struct ica_image_description *description,
+                              const char *key);
+
 /* {"id", "name", "version", "weights_sha256"} */
 json_t *ica_json_model(const struct ica_model *model);
 

@@ -127,6 +127,11 @@ export class KeptImage extends EventTarget {
     return (await ask(this.#url("text"))).lines.join("\n");
   }
 
+  /** What the image shows; "" if nothing is recognised. @returns {Promise<string>} */
+  async describe() {
+    return (await ask(this.#url("description"))).description;
+  }
+
   get path() {
     return this.record?.name ?? this.id;
   }

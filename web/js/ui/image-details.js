@@ -103,6 +103,17 @@ function textPart(image) {
   return part;
 }
 
+/** Fills itself when the server has answered. */
+function descriptionPart(image) {
+  const text = element("dd");
+  const part = element("dl", { hidden: true }, element("div", {}, element("dt", {}, t("lightbox.description")), text));
+  image.describe().then((description) => {
+    text.textContent = description;
+    part.hidden = !description;
+  }, () => {});
+  return part;
+}
+
 /** "a.jpg (more pixels, sharper)" */
 function bestCopy({ best }) {
   const why = best?.because.map((merit) => t(`lightbox.merits.${merit}`)).join(", ");
@@ -160,6 +171,6 @@ export function imageDetails(actions, id, isOpen) {
     actions.collection.hasPeople && peoplePart(actions.collection, id),
     nearestPart(actions, id, known),
     element("div", {}, element("h3", {}, t("lightbox.about")),
-      filePart(actions.collection, image, known)),
+      filePart(actions.collection, image, known), isOpen && image?.describe && descriptionPart(image)),
   ].filter(Boolean);
 }

@@ -186,16 +186,8 @@ static json_t *with_facts(json_t *json, const struct ica_result_image *image,
 void ica_json_add_image_description(json_t **json, const struct ica_result *result, size_t i,
                                     const char *key)
 {
-    if (!result->image_descriptions) {
-        return;
-    }
-    const struct ica_image_description *description = &result->image_descriptions[i];
-    ica_json_set(json, key, json_string(description->text));
-    for (enum ica_attribute attribute = 0; attribute < ICA_N_ATTRIBUTES; attribute++) {
-        if (*description->attributes[attribute]) {
-            ica_json_set(json, ica_attribute_name(attribute),
-                         json_string(description->attributes[attribute]));
-        }
+    if (result->image_descriptions) {
+        ica_json_add_description(json, &result->image_descriptions[i], key);
     }
 }
 
