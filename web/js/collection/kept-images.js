@@ -127,9 +127,9 @@ export class KeptImage extends EventTarget {
     return (await ask(this.#url("text"))).lines.join("\n");
   }
 
-  /** What the image shows; "" if nothing is recognised. @returns {Promise<string>} */
+  /** What the image shows; "" if nothing is recognised, or if it is hidden. @returns {Promise<string>} */
   async describe() {
-    return (await ask(this.#url("description"))).description;
+    return this.#images.hidden.has(this.id) ? "" : (await ask(this.#url("description"))).description;
   }
 
   get path() {
