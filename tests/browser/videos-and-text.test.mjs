@@ -186,6 +186,7 @@ pageTest("a receipt is found by a word on it, and its text is copied", () => ser
     await page.getByRole("button", { name: t("text.copy") }).click();
     await page.getByRole("button", { name: t("text.copied") }).waitFor();
     assert.equal(await page.evaluate(() => navigator.clipboard.readText()), RECEIPT.join("\n"));
+    await page.locator(".lightbox dl div", { hasText: t("lightbox.description") }).waitFor(); // it is shown only with a text
     await assertFits(page, "the text");
     await assertAccessible(page, "the text");
     await closeViewer(page);
