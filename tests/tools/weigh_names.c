@@ -116,7 +116,7 @@ static enum ica_status weigh(struct ica_error *err)
     const struct ica_tested_members *members =
         memory.failed || ica_name_scores_compute(&images, NULL, ICA_WORK_ALONE, scores, err)
             ? NULL
-            : ica_groups_score(&images, scores, &groups, &memory);
+            : ica_groups_score(&images, scores, &groups, NULL, &memory);
     print_tree(images.tree);
     for (size_t g = 0; g < groups.n_clusters && members; g++) {
         print_candidates(g, &tester, &members[g]);

@@ -162,7 +162,8 @@ static enum ica_status prepare_naming(struct ica_embedded_images *images,
                                      .own = &images->own_concepts,
                                      .captions = images->captions,
                                      .language = images->options.language,
-                                     .is_for_folders = images->fills_folders};
+                                     .is_for_folders = images->fills_folders,
+                                     .parallel = images->scores.work.parallel};
     if (kind == ICA_DESCRIBER_NONE) {
         return ICA_OK;
     }

@@ -50,7 +50,8 @@ struct ica_naming_input {
     const struct ica_group_caption *captions; /* a describer's, one per cluster; may be NULL */
     struct ica_set_subject subject;           /* the user's */
     enum ica_language language;
-    bool is_for_folders; /* the names must also fit the images that join later */
+    bool is_for_folders;           /* the names must also fit the images that join later */
+    struct ica_parallel *parallel; /* may be NULL */
 };
 
 /* Fill `out`, one description per cluster, in their order. No two texts are equal, unless the

@@ -177,8 +177,9 @@ enum ica_status ica_naming_propose(struct ica_naming *self, struct ica_error *er
                                        .siglip = scored->scores ? scored->siglip : NULL,
                                        .captures = scored->captures};
     const struct ica_tested_members *members =
-        self->scratch.failed ? NULL
-                             : ica_groups_score(&images, self->scores, clustering, &self->scratch);
+        self->scratch.failed
+            ? NULL
+            : ica_groups_score(&images, self->scores, clustering, input->parallel, &self->scratch);
     if (!members) {
         return ica_error_nomem(err, "the descriptions");
     }

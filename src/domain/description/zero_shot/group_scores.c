@@ -12,6 +12,7 @@
 #include "domain/description/zero_shot/group_scores.h"
 
 #include <math.h>
+#include <stdatomic.h>
 #include <string.h>
 
 #include "base/memory.h"
@@ -33,8 +34,9 @@ struct scorer {
     double themes[ICA_MAX_THEMES]; /* how many of all images have each theme */
     size_t n_images;
     float *background; /* the mean embedding of all images */
-    double *logits;    /* per name */
     struct ica_name_columns columns;
+    /* Working memory, which each block has for itself: */
+    double *logits; /* per name */
     struct ica_support support;
 };
 
@@ -278,15 +280,56 @@ static void score_mean(struct scorer *self, const struct group *group, const flo
     find_agreeing(self, group->members);
 }
 
+struct job {
+    const struct scorer *scorer;
+    const struct ica_clustering *clustering;
+    struct ica_tested_members *members;
+    size_t *groups; /* those with several members */
+    size_t n_groups;
+    atomic_bool has_failed;
+};
+
 /* In blocks, because reading the names' embeddings takes longer than multiplying them. */
+static void score_block(void *context, size_t number)
+{
+    struct job *job = context;
+    struct scorer self = *job->scorer;
+    const struct ica_name_tree *tree = self.images.tree;
+    struct ica_scratch scratch = {0};
+    float **means = ica_scratch_matrix(&scratch, ICA_ESTIMATE_BLOCK, tree->vocabulary->dim);
+    self.logits = ica_scratch_array(&scratch, tree->n_names, sizeof *self.logits);
+    self.support = ica_support_new(tree, &scratch);
+    struct group block[ICA_ESTIMATE_BLOCK];
+    size_t n = 0;
+    size_t end = ica_size_min((number + 1) * ICA_ESTIMATE_BLOCK, job->n_groups);
+    for (size_t i = number * ICA_ESTIMATE_BLOCK; i < end && !scratch.failed; i++) {
+        size_t c = job->groups[i];
+        block[n] =
+            (struct group){&job->clustering->clusters[c], &job->members[c], .mean = means[n]};
+        n += take_mean(&self, &block[n]);
+    }
+    const float *cosines = ica_products((const float *const *)means, n, self.columns.embeddings,
+                                        tree->n_shallow, tree->vocabulary->dim, &scratch);
+    for (size_t k = 0; k < n && cosines; k++) {
+        score_mean(&self, &block[k], cosines + k * tree->n_shallow);
+    }
+    if (scratch.failed) {
+        atomic_store(&job->has_failed, true);
+    }
+    ica_scratch_clear(&scratch);
+}
+
 static void score_means(struct scorer *self, const struct ica_clustering *clustering,
-                        struct ica_tested_members members[], struct ica_scratch *scratch)
+                        struct ica_tested_members members[], struct ica_parallel *parallel,
+                        struct ica_scratch *scratch)
 {
     const struct ica_name_tree *tree = self->images.tree;
-    float **means = ica_scratch_matrix(scratch, ICA_ESTIMATE_BLOCK, tree->vocabulary->dim);
+    struct job job = {.scorer = self,
+                      .clustering = clustering,
+                      .members = members,
+                      .groups =
+                          ica_scratch_array(scratch, clustering->n_clusters, sizeof *job.groups)};
     self->columns = ica_name_columns_new(tree, tree->n_names, scratch);
-    self->logits = ica_scratch_array(scratch, tree->n_names, sizeof *self->logits);
-    self->support = ica_support_new(tree, scratch);
     self->background = ica_scratch_array(scratch, tree->vocabulary->dim, sizeof *self->background);
     for (size_t c = 0; c < clustering->n_clusters && !scratch->failed; c++) {
         double share = (double)clustering->clusters[c].n_members / (double)self->n_images;
@@ -294,29 +337,19 @@ static void score_means(struct scorer *self, const struct ica_clustering *cluste
             (void)add_embedding(self, members[c].scores[m], share / (double)members[c].n,
                                 self->background);
         }
-    }
-    for (size_t c = 0; c < clustering->n_clusters && !scratch->failed;) {
-        struct group block[ICA_ESTIMATE_BLOCK];
-        size_t n = 0;
-        for (; c < clustering->n_clusters && n < ICA_ESTIMATE_BLOCK; c++) {
-            block[n] = (struct group){&clustering->clusters[c], &members[c], .mean = means[n]};
-            n += take_mean(self, &block[n]);
+        if (members[c].n > 1) {
+            job.groups[job.n_groups++] = c;
         }
-        struct ica_scratch memory = {0};
-        const float *cosines =
-            ica_products((const float *const *)means, n, self->columns.embeddings, tree->n_shallow,
-                         tree->vocabulary->dim, &memory);
-        for (size_t k = 0; k < n && cosines; k++) {
-            score_mean(self, &block[k], cosines + k * tree->n_shallow);
-        }
-        scratch->failed |= memory.failed;
-        ica_scratch_clear(&memory);
     }
+    ica_parallel_run(parallel, (job.n_groups + ICA_ESTIMATE_BLOCK - 1) / ICA_ESTIMATE_BLOCK,
+                     score_block, &job);
+    scratch->failed |= atomic_load(&job.has_failed);
 }
 
 const struct ica_tested_members *ica_groups_score(const struct ica_scoring *images,
                                                   const struct ica_name_scores scores[],
                                                   const struct ica_clustering *clustering,
+                                                  struct ica_parallel *parallel,
                                                   struct ica_scratch *scratch)
 {
     struct scorer self = {*images, .scores = scores};
@@ -331,7 +364,7 @@ const struct ica_tested_members *ica_groups_score(const struct ica_scoring *imag
         self.n_images += clustering->clusters[c].n_members;
     }
     if (members && images->siglip) {
-        score_means(&self, clustering, members, scratch);
+        score_means(&self, clustering, members, parallel, scratch);
     }
     return scratch->failed ? NULL : members;
 }

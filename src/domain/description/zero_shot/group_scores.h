@@ -29,6 +29,7 @@ struct ica_tested_members ica_tested_members(const struct ica_name_scores scores
 const struct ica_tested_members *ica_groups_score(const struct ica_scoring *images,
                                                   const struct ica_name_scores scores[],
                                                   const struct ica_clustering *clustering,
+                                                  struct ica_parallel *parallel,
                                                   struct ica_scratch *scratch);
 
 /* The members that have a date or position decide, by majority. */
