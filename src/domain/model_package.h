@@ -24,7 +24,7 @@ struct ica_model_file {
 };
 
 /* Rises when the graphs that the program builds from a checkpoint become faster. */
-#define ICA_GRAPH_VERSION 1
+#define ICA_GRAPH_VERSION 2
 
 struct ica_model_package {
     char title[128];

@@ -20,7 +20,7 @@ int64_t ica_tokens_remaining(int64_t n_patches, int64_t n_done, int64_t n_layers
 {
     /* Tokens kept at each twelfth of the depth. Merging costs the most accuracy in the first
      * layers. */
-    static const int64_t percent[] = {100, 100, 100, 100, 90, 82, 65, 53, 44, 37, 31, 31, 31};
+    static const int64_t percent[] = {100, 100, 100, 100, 100, 72, 58, 47, 38, 32, 32, 32, 32};
     const int64_t last = ICA_ARRAY_LEN(percent) - 1;
     int64_t n = (n_patches * percent[n_done * last / n_layers] + 99) / 100;
     return n + (n == MISCOMPUTED_TOKENS && n < n_patches);
@@ -45,12 +45,17 @@ static ica_value offset_where(struct ica_graph_builder *graph, const char *compa
                     ica_graph_scalar(graph, COSINE_OFFSET));
 }
 
+/* [1, n, 1]; never 0 */
+static ica_value lengths_of(struct ica_graph_builder *graph, ica_value x)
+{
+    return ICA_NODE(graph, "Max", reduce(graph, "ReduceL2", x, -1),
+                    ica_graph_scalar(graph, 1e-12F));
+}
+
 /* [1, n, n] */
 static ica_value pairwise_cosines(struct ica_graph_builder *graph, ica_value features)
 {
-    ica_value lengths = reduce(graph, "ReduceL2", features, -1);
-    lengths = ICA_NODE(graph, "Max", lengths, ica_graph_scalar(graph, 1e-12F));
-    ica_value unit = ICA_NODE(graph, "Div", features, lengths);
+    ica_value unit = ICA_NODE(graph, "Div", features, lengths_of(graph, features));
     return ICA_NODE(graph, "MatMul", unit, transpose(graph, unit));
 }
 
@@ -89,6 +94,21 @@ static ica_value assign(struct ica_graph_builder *graph, ica_value cosines, ica_
     return ICA_NODE_WITH(graph, "Hardmax", ICA_AXIS(1), scores);
 }
 
+/* [1, 1, kept]: the sum of each kept token's row. */
+static ica_value totals(struct ica_graph_builder *graph, ica_value rows)
+{
+    return transpose(graph, reduce(graph, "ReduceSum", rows, -1));
+}
+
+/* An average is shorter than its parts, and later layers would change it too much. So it gets
+ * their average length, as in Token Fusion (Kim et al., 2024). */
+static ica_value average(struct ica_graph_builder *graph, ica_value shares, ica_value tokens)
+{
+    ica_value means = ICA_NODE(graph, "MatMul", shares, tokens);
+    ica_value lengths = ICA_NODE(graph, "MatMul", shares, lengths_of(graph, tokens));
+    return ICA_NODE(graph, "Mul", means, ICA_NODE(graph, "Div", lengths, lengths_of(graph, means)));
+}
+
 struct ica_tokens ica_tokens_merge(struct ica_graph_builder *graph, struct ica_tokens tokens,
                                    struct ica_merge merge)
 {
@@ -99,15 +119,19 @@ struct ica_tokens ica_tokens_merge(struct ica_graph_builder *graph, struct ica_t
                                    ica_graph_scalar(graph, TIE_BREAK));
     ica_value importance =
         ICA_NODE(graph, "Add", received_attention(graph, merge.attention, tokens.sizes), tie_break);
+    if (tokens.importance) {
+        importance = ICA_NODE(graph, "Add", importance, tokens.importance);
+    }
     ica_value cosines = pairwise_cosines(graph, merge.features);
     ica_value kept =
         ica_graph_top_k(graph, merging_costs(graph, cosines, importance), merge.n_after);
     ica_value members = assign(graph, cosines, kept, positions);
 
     ica_value shares = ICA_NODE(graph, "Mul", members, importance);
-    shares = ICA_NODE(graph, "Div", shares, reduce(graph, "ReduceSum", shares, -1));
+    tokens.importance = totals(graph, shares);
+    shares = ICA_NODE(graph, "Div", shares, transpose(graph, tokens.importance));
     ica_value patches = tokens.sizes ? ICA_NODE(graph, "Mul", members, tokens.sizes) : members;
-    tokens.values = ICA_NODE(graph, "MatMul", shares, tokens.values);
-    tokens.sizes = transpose(graph, reduce(graph, "ReduceSum", patches, -1));
+    tokens.values = average(graph, shares, tokens.values);
+    tokens.sizes = totals(graph, patches);
     return tokens;
 }

@@ -4,6 +4,8 @@
 
 #include <math.h>
 
+#include "adapters/model_formats/checkpoint/rotation.h"
+
 #define MAX_WIDTH  16384
 #define MAX_LAYERS 128
 
@@ -59,13 +61,44 @@ ica_value ica_patch_embedding(struct ica_graph_builder *graph, const char *name,
 
 /* ---- Norms ---- */
 
+static struct ica_norm find_norm(struct ica_graph_builder *graph,
+                                 const struct ica_transformer *config, const char *name)
+{
+    const struct ica_shape shape = ICA_SHAPE(config->width);
+    struct ica_norm norm;
+    norm.gain = ica_checkpoint_weight(graph->checkpoint, name, ".weight", shape);
+    norm.shift = ica_checkpoint_weight(graph->checkpoint, name, ".bias", shape);
+    return norm;
+}
+
+/* A layer norm without its gain and shift. */
+static ica_value normalise(struct ica_graph_builder *graph, const struct ica_transformer *config,
+                           ica_value x)
+{
+    const struct ica_attribute epsilon = {"epsilon", .real = config->epsilon};
+    ica_value one = ica_graph_scalar(graph, 1);
+    ica_value ones =
+        ICA_NODE(graph, "Expand", one, ica_graph_list(graph, ICA_SHAPE(config->width)));
+    return ICA_NODE_WITH(graph, "LayerNormalization", epsilon, x, ones);
+}
+
 ica_value ica_layer_norm(struct ica_graph_builder *graph, const struct ica_transformer *config,
                          const char *name, ica_value x)
 {
     const struct ica_attribute epsilon = {"epsilon", .real = config->epsilon};
+    const struct ica_norm norm = find_norm(graph, config, name);
     return ICA_NODE_WITH(graph, "LayerNormalization", epsilon, x,
-                         parameter(graph, name, ".weight", ICA_SHAPE(config->width)),
-                         parameter(graph, name, ".bias", ICA_SHAPE(config->width)));
+                         ica_graph_weight(graph, norm.gain), ica_graph_weight(graph, norm.shift));
+}
+
+/* The layer norm `name` of tokens that are rotated in blocks of `block`, or 0 if they are not. */
+static struct ica_linear_input prepare_norm(struct ica_graph_builder *graph,
+                                            const struct ica_transformer *config, const char *name,
+                                            ica_value x, size_t block)
+{
+    return block ? ica_linear_prepare_normalised(graph, normalise(graph, config, x), block,
+                                                 find_norm(graph, config, name))
+                 : ica_linear_prepare(graph, ica_layer_norm(graph, config, name, x), config->width);
 }
 
 ica_value ica_rms_norm(struct ica_graph_builder *graph, const struct ica_transformer *config,
@@ -109,23 +142,29 @@ struct ica_attention ica_attention(struct ica_graph_builder *graph,
                                   weights};
 }
 
+/* With a `block`, the tokens come and go rotated. So do the values: attention only averages them,
+ * head by head. */
 static struct ica_attention self_attention(struct ica_graph_builder *graph,
                                            const struct ica_transformer *config,
-                                           const struct ica_encoder_names *names, ica_value x,
-                                           ica_value sizes)
+                                           const struct ica_encoder_names *names,
+                                           struct ica_tokens tokens, size_t block)
 {
     int64_t width = config->width;
     const char *const projections[] = {names->query, names->key, names->value};
     ica_value projected[3];
-    struct ica_linear_input input = ica_linear_prepare(graph, x, width);
+    struct ica_linear_input input = prepare_norm(graph, config, names->norm1, tokens.values, block);
     for (size_t i = 0; i < 3; i++) {
-        projected[i] =
-            ica_linear_apply(graph, ica_linear_find(graph, projections[i], width, width), input);
+        struct ica_linear projection = ica_linear_find(graph, projections[i], width, width);
+        projection.output_block = projections[i] == names->value ? block : 0;
+        projected[i] = ica_linear_apply(graph, projection, input);
     }
     struct ica_attention attention =
-        ica_attention(graph, config, projected[0], projected[1], projected[2], sizes);
-    attention.output =
-        ica_linear(graph, ica_linear_find(graph, names->output, width, width), attention.output);
+        ica_attention(graph, config, projected[0], projected[1], projected[2], tokens.sizes);
+    struct ica_linear output = ica_linear_find(graph, names->output, width, width);
+    output.output_block = block;
+    input = block ? ica_linear_prepare_rotated(graph, attention.output, block)
+                  : ica_linear_prepare(graph, attention.output, width);
+    attention.output = ica_linear_apply(graph, output, input);
     return attention;
 }
 
@@ -172,9 +211,24 @@ ica_value ica_gated_mlp(struct ica_graph_builder *graph, struct ica_linear gate,
     return ica_linear(graph, ica_linear_find(graph, down, up.weight.shape[0], width), x);
 }
 
+/* The norm and the MLP for tokens that come and go rotated. */
+static ica_value rotated_feed_forward(struct ica_graph_builder *graph,
+                                      const struct ica_transformer *config,
+                                      const struct ica_encoder_names *names, ica_value x,
+                                      size_t block)
+{
+    struct ica_linear up = ica_linear_find(graph, names->up, config->width, ICA_ANY_SIDE);
+    struct ica_linear down = ica_linear_find(graph, names->down, up.weight.shape[0], config->width);
+    down.output_block = block;
+    x = ica_linear_apply(graph, up, prepare_norm(graph, config, names->norm2, x, block));
+    x = activate(graph, config->activation, x);
+    return ica_linear_apply(graph, down, ica_linear_prepare_activated(graph, x));
+}
+
 static ica_value feed_forward(struct ica_graph_builder *graph, const struct ica_transformer *config,
                               const struct ica_encoder_names *names, ica_value x)
 {
+    x = ica_layer_norm(graph, config, names->norm2, x);
     if (!names->stacked_up ||
         !ica_checkpoint_has(graph->checkpoint, names->stacked_up, ".weight")) {
         return ica_mlp(graph, config, names->up, names->down, x);
@@ -196,29 +250,48 @@ static ica_value add_residual(struct ica_graph_builder *graph, const struct ica_
     return ICA_NODE(graph, "Add", x, branch);
 }
 
+/* A power of four, so that the norms are not affected, which stays within a head. */
+static size_t block_within_head(const struct ica_transformer *config)
+{
+    size_t block = ICA_MAX_BLOCK;
+    while ((size_t)(config->width / config->n_heads) % block) {
+        block /= 4;
+    }
+    return block;
+}
+
+/* An encoder that merges also keeps its tokens rotated from layer to layer, so that the rotations
+ * and the norms' gains become part of the weights. The first layer is spared: its gains hide a few
+ * huge channels, which would drown the others. */
 struct ica_tokens ica_encoder(struct ica_graph_builder *graph, const struct ica_transformer *config,
                               const char *prefix, const struct ica_encoder_names *names,
                               ica_value x, int64_t n_mergeable)
 {
     struct ica_tokens tokens = {.values = x};
+    size_t block = 0;
     for (int i = 0; i < config->n_layers; i++) {
         ica_checkpoint_enter(graph->checkpoint, "%s%s.%d.", prefix, names->layers, i);
-        ica_value branch = ica_layer_norm(graph, config, names->norm1, tokens.values);
-        struct ica_attention attention = self_attention(graph, config, names, branch, tokens.sizes);
+        if (i == 1 && n_mergeable > 0) {
+            block = block_within_head(config);
+            tokens.values = ica_rotate_tokens(graph, tokens.values, config->width, block);
+        }
+        struct ica_attention attention = self_attention(graph, config, names, tokens, block);
         tokens.values = add_residual(graph, config, tokens.values, attention.output, names->scale1);
-        branch = ica_layer_norm(graph, config, names->norm2, tokens.values);
-        const struct ica_merge merge = {
-            .features = branch,
+        struct ica_merge merge = {
             .attention = attention.weights,
             .n_before = ica_tokens_remaining(n_mergeable, i, config->n_layers),
             .n_after = ica_tokens_remaining(n_mergeable, i + 1, config->n_layers),
         };
         if (merge.n_after < merge.n_before) {
+            merge.features = normalise(graph, config, tokens.values);
             tokens = ica_tokens_merge(graph, tokens, merge);
-            branch = ica_layer_norm(graph, config, names->norm2, tokens.values);
         }
-        branch = feed_forward(graph, config, names, branch);
+        ica_value branch = block ? rotated_feed_forward(graph, config, names, tokens.values, block)
+                                 : feed_forward(graph, config, names, tokens.values);
         tokens.values = add_residual(graph, config, tokens.values, branch, names->scale2);
+    }
+    if (block) {
+        tokens.values = ica_rotate_tokens(graph, tokens.values, config->width, block);
     }
     ica_checkpoint_enter(graph->checkpoint, "%s", prefix);
     return tokens;

@@ -14,12 +14,21 @@
 struct ica_linear {
     struct ica_weight weight; /* [outputs, inputs] */
     struct ica_weight bias;   /* all zero for none */
+    size_t output_block; /* in int8, the outputs come rotated in such blocks; 0 if they do not */
+};
+
+/* What a layer norm does after normalising: it multiplies by `gain`, and adds `shift`. */
+struct ica_norm {
+    struct ica_weight gain;
+    struct ica_weight shift;
 };
 
 /* Activations that are ready for linear layers; several layers may share them. */
 struct ica_linear_input {
     ica_value value;
-    ica_value scale; /* per-token quantization scale; 0 keeps the layer in float */
+    size_t block;    /* it is quantized, and rotated in such blocks; 0 keeps the layer in float */
+    ica_value scale; /* per-token quantization scale; 0 if the range is fixed */
+    struct ica_norm norm; /* left to the layers' weights; all zero for none */
 };
 
 /* NAME.weight and, if there is one, NAME.bias. `n_outputs` may be ICA_ANY_SIDE. */
@@ -31,6 +40,15 @@ struct ica_linear ica_linear_part(struct ica_linear stacked, size_t i, size_t n)
 
 struct ica_linear_input ica_linear_prepare(struct ica_graph_builder *graph, ica_value x,
                                            int64_t width);
+
+/* Quicker ways to prepare for int8, which rotate nothing at run time. The first is for tokens that
+ * are rotated already, the second for such tokens of mean 0 and variance 1, and the third for the
+ * output of an activation function. */
+struct ica_linear_input ica_linear_prepare_rotated(struct ica_graph_builder *graph, ica_value x,
+                                                   size_t block);
+struct ica_linear_input ica_linear_prepare_normalised(struct ica_graph_builder *graph, ica_value x,
+                                                      size_t block, struct ica_norm norm);
+struct ica_linear_input ica_linear_prepare_activated(struct ica_graph_builder *graph, ica_value x);
 
 ica_value ica_linear_apply(struct ica_graph_builder *graph, struct ica_linear linear,
                            struct ica_linear_input input);
@@ -49,6 +67,8 @@ ica_value ica_embedding(struct ica_graph_builder *graph, struct ica_weight table
 struct ica_tokens {
     ica_value values; /* [1, tokens, width] */
     ica_value sizes;  /* [1, 1, tokens]: the patches in each token; 0 until some are merged */
+    ica_value
+        importance; /* likewise: the attention that they received in the merging layers so far */
 };
 
 struct ica_merge {
@@ -125,7 +145,8 @@ ica_value ica_gated_mlp(struct ica_graph_builder *graph, struct ica_linear gate,
                         struct ica_linear up, const char *down, ica_value x);
 
 /* All layers below `prefix`. Leaves the scope at `prefix`. To merge tokens, give their number as
- * `n_mergeable`; 0 keeps them all, in order. */
+ * `n_mergeable`; 0 keeps them all, in order. Merging is for int8 graphs with a plain MLP and no
+ * LayerScale, and also takes the quicker ways to prepare. */
 struct ica_tokens ica_encoder(struct ica_graph_builder *graph, const struct ica_transformer *config,
                               const char *prefix, const struct ica_encoder_names *names,
                               ica_value x, int64_t n_mergeable);
