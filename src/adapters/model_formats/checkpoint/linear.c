@@ -47,8 +47,8 @@ struct ica_linear ica_linear_part(struct ica_linear stacked, size_t i, size_t n)
 
 /* ---- Quantization ---- */
 
-/* Round a row to -levels..levels, and return the size of a level. */
-static float quantize_row(const float *row, size_t n, int levels, int8_t *out)
+/* Round a row to the levels -levels..levels, also in place, and return the size of a level. */
+static float quantize_row(float *row, size_t n, int levels, int8_t *out)
 {
     float largest = SMALLEST_SCALE;
     for (size_t i = 0; i < n; i++) {
@@ -57,6 +57,7 @@ static float quantize_row(const float *row, size_t n, int levels, int8_t *out)
     float step = largest / (float)levels;
     for (size_t i = 0; i < n; i++) {
         out[i] = (int8_t)lrintf(row[i] / step);
+        row[i] = step * out[i];
     }
     return step;
 }
@@ -66,9 +67,10 @@ struct quantized {
     ica_value steps;  /* [rows, 1] */
 };
 
-/* `values` are those of `matrix`, perhaps changed, or NULL after a failure. */
+/* `values` are those of `matrix`, perhaps changed, or NULL after a failure. They are rounded in
+ * place. */
 static struct quantized quantize(struct ica_graph_builder *graph, const struct ica_weight *matrix,
-                                 const float *values, int levels)
+                                 float *values, int levels)
 {
     size_t n_rows = (size_t)matrix->shape[0];
     size_t width = (size_t)matrix->shape[1];
@@ -93,14 +95,22 @@ static ica_value dequantize(struct ica_graph_builder *graph, struct quantized ma
 
 /* ---- Inputs ---- */
 
-/* Round to 8 bits, in which `zero_level` stands for 0, and the highest level for `largest`. */
-static ica_value round_to_levels(struct ica_graph_builder *graph, ica_value x, float largest,
-                                 uint8_t zero_level)
+/* Round `input.value` to 8 bits, in which `zero_level` stands for 0 and the highest level for
+ * `largest`. The graph adds an offset itself, and the layers' biases take it off again: with ONNX's
+ * zero point, OpenVINO would work that out on every load, which doubles its time. */
+static struct ica_linear_input round_to_levels(struct ica_graph_builder *graph,
+                                               struct ica_linear_input input, float largest,
+                                               int zero_level)
 {
-    ica_value step = ica_graph_scalar(graph, largest / (float)(UINT8_MAX - zero_level));
-    ica_value zero = ica_graph_constant(graph, ICA_ONNX_UINT8, (struct ica_shape){0}, &zero_level);
+    float level = largest / (float)(UINT8_MAX - zero_level);
+    input.offset = level * (float)zero_level;
+    ica_value x = ICA_NODE(graph, "Add", input.value, ica_graph_scalar(graph, input.offset));
+    ica_value step = ica_graph_scalar(graph, level);
+    ica_value zero =
+        ica_graph_constant(graph, ICA_ONNX_UINT8, (struct ica_shape){0}, &(uint8_t){0});
     x = ICA_NODE(graph, "QuantizeLinear", x, step, zero);
-    return ICA_NODE(graph, "DequantizeLinear", x, step, zero);
+    input.value = ICA_NODE(graph, "DequantizeLinear", x, step, zero);
+    return input;
 }
 
 static ica_value largest_of_each_token(struct ica_graph_builder *graph, ica_value x, float at_least)
@@ -113,8 +123,9 @@ struct ica_linear_input ica_linear_prepare_rotated(struct ica_graph_builder *gra
                                                    size_t block)
 {
     ica_value scale = largest_of_each_token(graph, ICA_NODE(graph, "Abs", x), SMALLEST_SCALE);
-    x = round_to_levels(graph, ICA_NODE(graph, "Div", x, scale), 1, MIDDLE_LEVEL);
-    return (struct ica_linear_input){.value = x, .block = block, .scale = scale};
+    const struct ica_linear_input input = {
+        .value = ICA_NODE(graph, "Div", x, scale), .block = block, .scale = scale};
+    return round_to_levels(graph, input, 1, MIDDLE_LEVEL);
 }
 
 struct ica_linear_input ica_linear_prepare(struct ica_graph_builder *graph, ica_value x,
@@ -133,16 +144,17 @@ struct ica_linear_input ica_linear_prepare(struct ica_graph_builder *graph, ica_
 struct ica_linear_input ica_linear_prepare_normalised(struct ica_graph_builder *graph, ica_value x,
                                                       size_t block, struct ica_norm norm)
 {
-    x = round_to_levels(graph, x, NORMALISED_RANGE, MIDDLE_LEVEL);
-    return (struct ica_linear_input){.value = x, .block = block, .norm = norm};
+    const struct ica_linear_input input = {.value = x, .block = block, .norm = norm};
+    return round_to_levels(graph, input, NORMALISED_RANGE, MIDDLE_LEVEL);
 }
 
 struct ica_linear_input ica_linear_prepare_activated(struct ica_graph_builder *graph, ica_value x)
 {
     const float least_scale = ACTIVATION_DEPTH * (UINT8_MAX - NEGATIVE_LEVELS) / NEGATIVE_LEVELS;
     ica_value scale = largest_of_each_token(graph, x, least_scale);
-    x = round_to_levels(graph, ICA_NODE(graph, "Div", x, scale), 1, NEGATIVE_LEVELS);
-    return (struct ica_linear_input){.value = x, .block = 1, .scale = scale};
+    const struct ica_linear_input input = {
+        .value = ICA_NODE(graph, "Div", x, scale), .block = 1, .scale = scale};
+    return round_to_levels(graph, input, 1, NEGATIVE_LEVELS);
 }
 
 /* ---- Layers ---- */
@@ -165,37 +177,54 @@ static void fold_norm(struct ica_checkpoint *checkpoint, struct ica_norm norm, s
     free(shift);
 }
 
-/* The weights of a layer as it is computed: with the input's norm, and both rotations. */
-struct folded {
-    ica_value kernels; /* [outputs, inputs, 1, 1] */
-    ica_value bias;    /* [outputs]; 0 if the layer needs none */
+/* Make the weights do what the graph leaves out: the input's norm, and both rotations. */
+static void fold(struct ica_checkpoint *checkpoint, struct ica_linear linear,
+                 struct ica_linear_input input, float *matrix, float *bias)
+{
+    size_t n_rows = (size_t)linear.weight.shape[0];
+    if (input.norm.gain.count) {
+        fold_norm(checkpoint, input.norm, n_rows, matrix, bias);
+    }
+    if (linear.output_block) {
+        ica_rotate_columns(matrix, n_rows, (size_t)linear.weight.shape[1], linear.output_block);
+        ica_rotate(bias, n_rows, linear.output_block);
+    }
+    ica_rotate(matrix, linear.weight.count, input.block);
+}
+
+struct int8_layer {
+    ica_value kernels;   /* [outputs, inputs, 1, 1] */
+    ica_value bias;      /* [outputs], of the convolution */
+    ica_value last_bias; /* added after the input's scale; 0 for none */
 };
 
-static struct folded fold(struct ica_graph_builder *graph, struct ica_linear linear,
-                          struct ica_linear_input input)
+static struct int8_layer convert(struct ica_graph_builder *graph, struct ica_linear linear,
+                                 struct ica_linear_input input)
 {
     struct ica_checkpoint *checkpoint = graph->checkpoint;
     const int64_t *shape = linear.weight.shape;
     size_t n_rows = (size_t)shape[0];
+    size_t width = (size_t)shape[1];
     float *matrix = ica_checkpoint_read(checkpoint, &linear.weight);
     float *bias = linear.bias.count ? ica_checkpoint_read(checkpoint, &linear.bias)
                                     : ica_checkpoint_array(checkpoint, n_rows, sizeof *bias);
     if (matrix && bias) {
-        if (input.norm.gain.count) {
-            fold_norm(checkpoint, input.norm, n_rows, matrix, bias);
-        }
-        if (linear.output_block) {
-            ica_rotate_columns(matrix, n_rows, (size_t)shape[1], linear.output_block);
-            ica_rotate(bias, n_rows, linear.output_block);
-        }
-        ica_rotate(matrix, linear.weight.count, input.block);
+        fold(checkpoint, linear, input, matrix, bias);
     }
-    struct folded out;
+    struct int8_layer out = {0};
     out.kernels = dequantize(graph, quantize(graph, &linear.weight, matrix, WEIGHT_LEVELS));
     out.kernels = ica_graph_reshape(graph, out.kernels, ICA_SHAPE(shape[0], shape[1], 1, 1));
-    out.bias = linear.bias.count || !input.scale
-                   ? ica_graph_data(graph, ICA_ONNX_FLOAT, ICA_SHAPE(shape[0]), bias)
-                   : 0;
+    if (input.scale && linear.bias.count) {
+        out.last_bias = ica_graph_data(graph, ICA_ONNX_FLOAT, ICA_SHAPE(shape[0]), bias);
+    }
+    for (size_t i = 0; i < n_rows && matrix && bias; i++) {
+        double sum = 0;
+        for (size_t k = 0; k < width; k++) {
+            sum += (double)matrix[i * width + k];
+        }
+        bias[i] = (input.scale ? 0 : bias[i]) - input.offset * (float)sum;
+    }
+    out.bias = ica_graph_data(graph, ICA_ONNX_FLOAT, ICA_SHAPE(shape[0]), bias);
     free(matrix);
     free(bias);
     return out;
@@ -206,19 +235,15 @@ static struct folded fold(struct ica_graph_builder *graph, struct ica_linear lin
 static ica_value multiply_int8(struct ica_graph_builder *graph, struct ica_linear linear,
                                struct ica_linear_input input)
 {
-    const struct folded folded = fold(graph, linear, input);
+    const struct int8_layer layer = convert(graph, linear, input);
     ica_value x =
         ica_graph_reshape(graph, input.value, ICA_SHAPE(0, 1, -1, linear.weight.shape[1]));
-    x = ica_graph_transpose(graph, x, ICA_SHAPE(0, 3, 1, 2));
-    x = input.scale ? ICA_NODE(graph, "Conv", x, folded.kernels)
-                    : ICA_NODE(graph, "Conv", x, folded.kernels, folded.bias);
+    x = ICA_NODE(graph, "Conv", ica_graph_transpose(graph, x, ICA_SHAPE(0, 3, 1, 2)), layer.kernels,
+                 layer.bias);
     x = ica_graph_transpose(graph, x, ICA_SHAPE(0, 2, 3, 1));
     x = ica_graph_reshape(graph, x, ICA_SHAPE(0, -1, linear.weight.shape[0]));
-    if (!input.scale) {
-        return x;
-    }
-    x = ICA_NODE(graph, "Mul", x, input.scale);
-    return folded.bias ? ICA_NODE(graph, "Add", x, folded.bias) : x;
+    x = input.scale ? ICA_NODE(graph, "Mul", x, input.scale) : x;
+    return layer.last_bias ? ICA_NODE(graph, "Add", x, layer.last_bias) : x;
 }
 
 ica_value ica_linear_apply(struct ica_graph_builder *graph, struct ica_linear linear,

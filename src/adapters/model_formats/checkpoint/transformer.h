@@ -28,6 +28,7 @@ struct ica_linear_input {
     ica_value value;
     size_t block;    /* it is quantized, and rotated in such blocks; 0 keeps the layer in float */
     ica_value scale; /* per-token quantization scale; 0 if the range is fixed */
+    float offset;    /* what was added to the scaled activations, to make them positive */
     struct ica_norm norm; /* left to the layers' weights; all zero for none */
 };
 
