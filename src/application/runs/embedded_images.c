@@ -50,6 +50,9 @@ enum ica_status ica_run_embed_images(struct ica_run *run,
     out->fills_folders = /* no image joins an event later */
         run->extras.fills_folders && options->clustering.strategy != ICA_STRATEGY_EVENTS;
     enum ica_status status = ica_engine_settle_options(engine, &out->options, &out->describer, err);
+    if (!status && atomic_load(&run->context.feeds_siglip)) {
+        ica_run_scores_read_ahead(engine, &out->options);
+    }
     status = status ? status : ica_run_collect(run, &out->features, result, err);
     if (!status && run->facts.add) {
         status = run->facts.add(run->facts.context, result, err);

@@ -69,6 +69,24 @@ size_t ica_run_scores_shared_budget(const struct ica_engine *engine,
     return sees_all && has_room ? budget : 0;
 }
 
+/* The user's categories are made of everyday names alone. */
+static enum ica_status get_name_tree(const struct ica_engine *engine,
+                                     const struct ica_grouping_options *options, bool uses_siglip,
+                                     const struct ica_name_tree **out, struct ica_error *err)
+{
+    bool is_specific = uses_siglip && !*options->into;
+    return engine->vocabulary->ops->get_name_tree(engine->vocabulary, is_specific, out, err);
+}
+
+void ica_run_scores_read_ahead(const struct ica_engine *engine,
+                               const struct ica_grouping_options *options)
+{
+    const struct ica_name_tree *tree = NULL;
+    if (engine->vocabulary) {
+        (void)get_name_tree(engine, options, true, &tree, NULL);
+    }
+}
+
 static enum ica_status detect_capabilities(struct ica_run_scores *self,
                                            const struct ica_grouping_options *options,
                                            struct ica_error *err)
@@ -85,12 +103,10 @@ static enum ica_status detect_capabilities(struct ica_run_scores *self,
     self->budget = ica_effort_budget(effort);
     self->can_embed = effort != ICA_EFFORT_QUICK && self->pictures && !self->is_siglip_model &&
                       ica_engine_has_siglip(engine);
-    bool can_score = self->is_default_model || self->is_siglip_model || self->can_embed;
-    /* The user's categories are made of everyday names alone. */
-    bool is_specific = (self->is_siglip_model || self->can_embed) && !*options->into;
-    return can_score ? engine->vocabulary->ops->get_name_tree(engine->vocabulary, is_specific,
-                                                              &self->rows.tree, err)
-                     : ICA_OK;
+    bool uses_siglip = self->is_siglip_model || self->can_embed;
+    return uses_siglip || self->is_default_model
+               ? get_name_tree(engine, options, uses_siglip, &self->rows.tree, err)
+               : ICA_OK;
 }
 
 enum ica_status ica_run_scores_init(struct ica_run_scores *self, const struct ica_engine *engine,

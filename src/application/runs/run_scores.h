@@ -44,6 +44,11 @@ size_t ica_run_scores_budget(const struct ica_engine *engine, struct ica_groupin
 size_t ica_run_scores_shared_budget(const struct ica_engine *engine,
                                     struct ica_grouping_options options);
 
+/* Read the tables that a run with SigLIP needs, while it still embeds its images. A failure shows
+ * when ica_run_scores_init() tries again. */
+void ica_run_scores_read_ahead(const struct ica_engine *engine,
+                               const struct ica_grouping_options *options);
+
 /* Everything is borrowed. `pictures` may be NULL. `store` may be all zero. `*self` is to be cleared
  * whatever is returned. ICA_EMODEL (the vocabulary is damaged), ICA_ENOMEM. */
 enum ica_status ica_run_scores_init(struct ica_run_scores *self, const struct ica_engine *engine,
