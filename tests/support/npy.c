@@ -8,7 +8,7 @@
 #include <string.h>
 
 #define MAX_HEADER 1024
-#define MAX_VALUES ((size_t)1 << 28)
+#define MAX_VALUES ((size_t)1 << 29) /* above the records of 100,000 images */
 
 static bool read_header(FILE *file, char header[MAX_HEADER + 1])
 {
