@@ -3,6 +3,7 @@
  * names) into categories for zero-shot classification. */
 #include "application/sorting/categories.h"
 
+#include <stdatomic.h>
 #include <stdio.h>
 #include <string.h>
 #include <strings.h>
@@ -457,26 +458,48 @@ enum ica_status ica_categories_read_kinds(struct ica_categories *out,
     return status;
 }
 
+struct colouring {
+    struct reader reader;
+    const struct ica_categories *colours;
+    uint16_t noun;
+    float *rows;
+    atomic_bool has_failed;
+};
+
+/* The first category is that of the other images, so it has no phrase. */
+static void embed_with_colour(void *context, size_t i)
+{
+    struct colouring *job = context;
+    const struct ica_name_tree *tree = job->reader.tree;
+    size_t colour = i + 1;
+    char text[ICA_MAX_DESCRIPTION];
+    (void)snprintf(text, sizeof text, "a photo of %s %s", job->colours->items[colour].english,
+                   tree->names[job->noun].nouns[ICA_LANGUAGE_EN].plural);
+    if (!atomic_load(&job->has_failed) &&
+        embed_text(&job->reader, text, job->rows + colour * tree->vocabulary->dim, NULL)) {
+        atomic_store(&job->has_failed, true);
+    }
+}
+
 enum ica_status ica_coloured_noun_embed(const struct ica_categories *colours,
                                         const struct ica_engine *engine, uint16_t noun,
                                         const struct ica_monitor *monitor,
                                         struct ica_scratch *memory, float **out,
                                         struct ica_error *err)
 {
-    struct reader reader = {0};
+    struct colouring job = {.colours = colours, .noun = noun};
     size_t dim = colours->tree->vocabulary->dim;
-    float *rows = ica_scratch_array(memory, colours->n, dim * sizeof *rows);
+    job.rows = ica_scratch_array(memory, colours->n, dim * sizeof *job.rows);
     enum ica_status status =
-        rows ? open_tables(&reader, engine, err) : ica_error_nomem(err, "the colours");
-    for (size_t c = 1; c < colours->n && reader.encoder && !status; c++) {
-        char text[ICA_MAX_DESCRIPTION];
-        (void)snprintf(text, sizeof text, "a photo of %s %s", colours->items[c].english,
-                       reader.tree->names[noun].nouns[ICA_LANGUAGE_EN].plural);
-        status = ica_monitor_step(monitor, ICA_STAGE_CLUSTERING, c, colours->n)
-                     ? embed_text(&reader, text, rows + c * dim, err)
-                     : ica_error_set(err, ICA_ECANCELLED, "The operation was cancelled.");
+        job.rows ? open_tables(&job.reader, engine, err) : ica_error_nomem(err, "the colours");
+    if (!status && !ica_monitor_step(monitor, ICA_STAGE_CLUSTERING, 0, colours->n)) {
+        status = ica_error_set(err, ICA_ECANCELLED, "The operation was cancelled.");
     }
-    *out = reader.encoder && !status ? rows : NULL;
+    bool can_embed = !status && job.reader.encoder;
+    if (can_embed) {
+        ica_parallel_run(&engine->executor->parallel, colours->n - 1, embed_with_colour, &job);
+    }
+    *out = can_embed && !atomic_load(&job.has_failed) ? job.rows : NULL;
     return status == ICA_ECANCELLED || status == ICA_ENOMEM ? status : ICA_OK;
 }
 
