@@ -17,10 +17,8 @@
 #define MIDDLE_LEVEL     128
 #define NORMALISED_RANGE 4.0F  /* standard deviations; rotated channels are nearly Gaussian */
 #define ACTIVATION_DEPTH 0.28F /* GELU and SiLU stay above minus this */
-#define NEGATIVE_LEVELS                                                                            \
-    22 /* of an activation's output; the other levels are for positive values                      \
-        */
-#define TABLE_LEVELS 127
+#define NEGATIVE_LEVELS  22    /* of the 256 that an activation is rounded to */
+#define TABLE_LEVELS     127
 /* x86 processors without VNNI add pairs of products in 16 bits: 2 * 255 * 63 still fits. */
 #define WEIGHT_LEVELS  63
 #define SMALLEST_SCALE 1e-12F

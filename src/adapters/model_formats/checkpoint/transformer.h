@@ -66,10 +66,9 @@ ica_value ica_embedding(struct ica_graph_builder *graph, struct ica_weight table
  * (docs/adr/0025-checkpoints.md). This needs no weights, and all shapes stay static. */
 
 struct ica_tokens {
-    ica_value values; /* [1, tokens, width] */
-    ica_value sizes;  /* [1, 1, tokens]: the patches in each token; 0 until some are merged */
-    ica_value
-        importance; /* likewise: the attention that they received in the merging layers so far */
+    ica_value values;     /* [1, tokens, width] */
+    ica_value sizes;      /* [1, 1, tokens]: the patches in each token; 0 until some are merged */
+    ica_value importance; /* likewise: the attention that they received in merging layers */
 };
 
 struct ica_merge {
