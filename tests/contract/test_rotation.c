@@ -60,8 +60,8 @@ static void test_a_power_of_four_keeps_the_mean_and_spreads_an_outlier(void **st
         ica_rotate(outlier, N, block);
         for (size_t i = 0; i < N; i++) {
             assert_float_equal(flat[i], 1, tolerance);
-            assert_float_equal(fabsf(outlier[i]), i < block ? 1 / sqrtf((float)block) : 0,
-                               tolerance);
+            float spread = i < block ? 1 / sqrtf((float)block) : 0;
+            assert_float_equal(fabsf(outlier[i]), spread, tolerance);
         }
     }
 }
