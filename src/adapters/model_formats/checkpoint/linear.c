@@ -17,7 +17,7 @@
 #define MIDDLE_LEVEL     128
 #define NORMALISED_RANGE 4.0F  /* standard deviations; rotated channels are nearly Gaussian */
 #define ACTIVATION_DEPTH 0.28F /* GELU and SiLU stay above minus this */
-#define NEGATIVE_LEVELS  22    /* of the 256 that an activation is rounded to */
+#define NEGATIVE_LEVELS  22    /* few 8-bit levels are needed for values below zero */
 #define TABLE_LEVELS     127
 /* x86 processors without VNNI add pairs of products in 16 bits: 2 * 255 * 63 still fits. */
 #define WEIGHT_LEVELS  63

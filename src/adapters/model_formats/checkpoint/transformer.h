@@ -14,7 +14,7 @@
 struct ica_linear {
     struct ica_weight weight; /* [outputs, inputs] */
     struct ica_weight bias;   /* all zero for none */
-    size_t output_block; /* in int8, the outputs come rotated in such blocks; 0 if they do not */
+    size_t output_block;      /* block size of the outputs' rotation in int8; 0 for no rotation */
 };
 
 /* What a layer norm does after normalising: it multiplies by `gain`, and adds `shift`. */
@@ -26,9 +26,9 @@ struct ica_norm {
 /* Activations that are ready for linear layers; several layers may share them. */
 struct ica_linear_input {
     ica_value value;
-    size_t block;    /* it is quantized, and rotated in such blocks; 0 keeps the layer in float */
-    ica_value scale; /* per-token quantization scale; 0 if the range is fixed */
-    float offset;    /* what was added to the scaled activations, to make them positive */
+    size_t block;         /* block size of the tokens' rotation; 0 keeps the layer in float */
+    ica_value scale;      /* per-token quantization scale; 0 if the range is fixed */
+    float offset;         /* what was added to the scaled activations, to make them positive */
     struct ica_norm norm; /* left to the layers' weights; all zero for none */
 };
 
@@ -68,7 +68,7 @@ ica_value ica_embedding(struct ica_graph_builder *graph, struct ica_weight table
 struct ica_tokens {
     ica_value values;     /* [1, tokens, width] */
     ica_value sizes;      /* [1, 1, tokens]: the patches in each token; 0 until some are merged */
-    ica_value importance; /* likewise: the attention that they received in merging layers */
+    ica_value importance; /* [1, 1, tokens]: the attention received in merging layers */
 };
 
 struct ica_merge {
