@@ -53,7 +53,9 @@ int main(int argc, char *argv[])
 {
     /* Workers allocate and free whole pictures; many arenas would keep them all. */
     (void)mallopt(M_ARENA_MAX, 2);
-    struct program program = {
+    static struct program program; /* what it still holds at exit is no leak */
+    program = (struct program){
+        .ends_with_process = true,
         .base =
             {
                 .version = ICA_VERSION,

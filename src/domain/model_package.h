@@ -51,6 +51,13 @@ struct ica_model_package {
     struct ica_model_file files[ICA_MAX_MODEL_FILES];
 };
 
+/* Whether its int8 image graph may use bfloat16, which was measured for the current graph that
+ * merges tokens. */
+static inline bool ica_model_package_allows_bf16(const struct ica_model_package *package)
+{
+    return package->merges_tokens && package->graph_version == ICA_GRAPH_VERSION;
+}
+
 /* The package's file of that name, or NULL. */
 const struct ica_model_file *ica_model_package_find(const struct ica_model_package *package,
                                                     const char *name);

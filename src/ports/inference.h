@@ -86,7 +86,8 @@ struct ica_network_config {
     /* Unless all zero, this replaces the shape of the graph's one input. It needs `cache_dir` to be
      * NULL. */
     int64_t input_shape[4];
-    bool is_growing; /* each run has larger inputs than the one before */
+    bool is_growing;  /* each run has larger inputs than the one before */
+    bool allows_bf16; /* the int8 graph is accurate enough if its other layers run in bfloat16 */
 };
 
 struct ica_network;

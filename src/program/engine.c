@@ -150,10 +150,12 @@ void ica_program_close_engine(struct program *program)
         program->analysers[i]->destroy(program->analysers[i]);
     }
     ica_second_embedder_close(program->siglip);
-    ica_model_set_close(program->models);
+    if (!program->ends_with_process) {
+        ica_model_set_close(program->models);
+        ica_inference_destroy(program->inference);
+    }
     ica_weight_rows_clear(&program->everyday);
     ica_weight_rows_clear(&program->metric);
-    ica_inference_destroy(program->inference);
     ica_manifest_catalogue_close(program->catalogue);
     ica_vocabulary_source_destroy(program->vocabulary);
     ica_vector_cache_destroy(program->word_vectors);

@@ -36,6 +36,8 @@ struct program {
     struct ica_weight_rows everyday; /* extra classes for the default model */
     struct ica_weight_rows metric;   /* the metric that `auto` applies to SigLIP embeddings */
     struct ica_model_set *models;
+    /* Closing then leaves the networks to the system, because freeing each takes half a second. */
+    bool ends_with_process;
     struct ica_embedder *embedder; /* one of the models */
     struct ica_concept_store *own_concepts;
     struct ica_description_cache *descriptions;

@@ -86,7 +86,7 @@ static void begin_network_key(struct key *key, const struct ica_network_config *
 {
     static const uint8_t fixed[UMAC_KEY_SIZE] = {0};
     const size_t settings[] = {config->precision, config->n_streams, config->n_threads,
-                               config->is_growing};
+                               config->is_growing, config->allows_bf16};
     umac128_set_key(&key->hash, fixed);
     add_text(key, ICA_ENGINE_HASH);
     add_text(key, getenv("ONEDNN_MAX_CPU_ISA"));

@@ -66,6 +66,7 @@ enum ica_status ica_check_int8(const struct ica_model_tools *tools, struct ica_s
                                               .int8_graph_path = path,
                                               .device = "cpu",
                                               .precision = ICA_PRECISION_INT8,
+                                              .allows_bf16 = ica_model_package_allows_bf16(package),
                                               .n_streams = 1,
                                               .n_threads = 1};
     struct ica_embedder *embedder = NULL;

@@ -78,6 +78,7 @@ static enum ica_status load(struct ica_resident *resident, struct ica_error *err
     struct ica_network_config config =
         network_config(&embedder->set->config, embedder->entry, embedder->entry->graph_path);
     config.int8_graph_path = embedder->entry->int8_graph_path;
+    config.allows_bf16 = ica_model_package_allows_bf16(config.package);
     return ica_network_embedder_open(&embedder->loaded, embedder->set->config.engine,
                                      &embedder->entry->model, &config, err);
 }

@@ -138,24 +138,33 @@ static enum ica_status inspect(struct ica_inference *self, const char *path,
     return status;
 }
 
-/* Choose which graph to open, and in what precision. */
-static void choose_form(struct ica_network_config *config)
+/* Elsewhere bfloat16 would be emulated, at a third of the speed. */
+static bool cpu_has_bf16(const ov_core_t *core)
 {
+    char *value = NULL;
+    bool has_it = ov_core_get_property(core, "CPU", "INFERENCE_PRECISION_HINT", &value) == OK &&
+                  strcmp(value, "bf16") == 0;
+    ov_free(value);
+    return has_it;
+}
+
+/* Choose which graph to open, and in what precision. For the CPU nothing is left to OpenVINO. On
+ * arm64 it would choose float16, which can overflow. And the choice must be part of the cache's
+ * key, because a graph that was compiled for one precision computes garbage in another. */
+static void choose_form(const ov_core_t *core, struct ica_network_config *config)
+{
+    bool is_cpu = strcmp(config->device, "cpu") == 0;
+    bool has_bf16 = is_cpu && cpu_has_bf16(core);
     if (ica_precision_prefers_int8(config->precision, config->device)) {
         config->precision = config->int8_graph_path ? ICA_PRECISION_INT8 : ICA_PRECISION_AUTO;
         config->graph_path = config->int8_graph_path ? config->int8_graph_path : config->graph_path;
     }
-#ifdef __aarch64__
-    /* OpenVINO would choose float16, which can overflow and is untested with SigLIP. */
-    if (config->precision == ICA_PRECISION_AUTO) {
-        config->precision = ICA_PRECISION_F32;
+    if (config->precision == ICA_PRECISION_AUTO && is_cpu) {
+        config->precision = has_bf16 ? ICA_PRECISION_BF16 : ICA_PRECISION_F32;
     }
-#endif
+    config->allows_bf16 &= has_bf16 && config->precision == ICA_PRECISION_INT8;
 }
 
-/* What is not asked for is left to OpenVINO: it takes bfloat16 where the processor computes in it,
- * and to ask for it elsewhere would emulate it at a third of the speed. A quantized
- * graph leaves too little in floating point to gain by it. */
 static size_t list_properties(const struct ica_network_config *config, bool is_cpu,
                               const char *cache_dir, char numbers[2][24],
                               ov_property_t list[MAX_PROPERTIES])
@@ -179,7 +188,7 @@ static size_t list_properties(const struct ica_network_config *config, bool is_c
         list[n++] = (ov_property_t){"CACHE_DIR", cache_dir};
     }
     if (config->precision != ICA_PRECISION_AUTO) {
-        bool is_bf16 = config->precision == ICA_PRECISION_BF16;
+        bool is_bf16 = config->precision == ICA_PRECISION_BF16 || config->allows_bf16;
         list[n++] = (ov_property_t){"INFERENCE_PRECISION_HINT", is_bf16 ? "bf16" : "f32"};
     }
     return n;
@@ -284,7 +293,7 @@ static enum ica_status open_network(struct ica_inference *self,
         status = ica_openvino_choose_device(list, n, config->device, &chosen.device, err);
     }
     if (!status) {
-        choose_form(&chosen);
+        choose_form(((struct openvino_inference *)self)->core, &chosen);
         status = check_file(config->graph_path, err);
     }
     for (int i = 0; !status && !*out; i++) {
