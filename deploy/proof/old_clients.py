@@ -13,7 +13,7 @@ import subprocess
 from proof import roots
 from proof.report import ROOT, Report
 
-RELEASE = "8c966e4a"  # 0.6.0
+RELEASE = "b071a1b9"  # 0.7.0
 BUILD = ROOT / "build/debug"
 DIFFERENCES = pathlib.Path(__file__).with_name("differences.tsv")
 # What programs see of the HTTP API, the command line and Python.
@@ -22,7 +22,8 @@ SCRIPTS = {
         collection_images collection_lists collection_names collection_themes collection_categories
         collection_text_search timeline dates people image_text videos clean_up duplicates labels cli search
         search_filters exports collection_commands remote_collections albums answers classify copies
-        datasets event_groupings export_contents group_by jobs like outputs review spare_copies""",
+        datasets event_groupings export_contents group_by jobs like outputs review spare_copies
+        changed_files class_answers label_tables scientific_images sorted_folders""",
     "python": "package client albums curation datasets duplicates people image_text",
 }
 # The failed cases of unittest, cmocka and Node.js.
