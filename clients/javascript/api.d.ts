@@ -1259,7 +1259,7 @@ export interface components {
         } & {
             [key: string]: unknown;
         };
-        /** @description The images and options of one request. Each option is a plain-text part of at most 1 KiB, given at most once, anywhere in the form. Omitted options use this server's defaults, which are shown here. */
+        /** @description The images and options of one request. Each option is a plain-text part of at most 1 KiB, given at most once, anywhere in the form unless it says otherwise. Omitted options use this server's defaults, which are shown here. */
         ClusterForm: {
             /** @description The images, one per part. The part's file name is the image's id in the response; a repeated name becomes `name (2).jpg`, and a missing name `image`. The format is detected from the content, never from the name or Content-Type. */
             files?: string[];

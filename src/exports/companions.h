@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Companions are the related files beside a photo: edit sidecars (IMG.xmp, IMG.JPG.xmp, IMG.AAE), a
  * Live Photo's video (IMG.MOV), a JPEG's raw file (IMG.CR2), a prompt or caption (IMG.txt) and
- * others that docs/files.md lists. */
+ * others. */
 #ifndef ICA_EXPORTS_COMPANIONS_H
 #define ICA_EXPORTS_COMPANIONS_H
 

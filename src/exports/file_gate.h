@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* The gate that every file of a collection passes before it leaves a server; docs/security.md has
- * the rules. Anyone who can write to a linked folder can swap its entries at any moment, so the
+ * the promises. Anyone who can write to a linked folder can swap its entries at any moment, so the
  * checks are made on the bytes that were read or on open descriptors, never on a path that is
  * opened later. A refusal is ICA_ENOTFOUND. */
 #ifndef ICA_EXPORTS_FILE_GATE_H

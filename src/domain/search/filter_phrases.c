@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Decides which words of a search text are filters, and which are content. Many
  * towns and months are also ordinary words, so this depends on the surrounding words and on when
- * and where the photos were taken; docs/search.md has the rules. */
+ * and where the photos were taken. */
 #include "domain/search/filter_phrases.h"
 
 #include <stdlib.h>

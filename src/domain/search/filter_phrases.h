@@ -3,7 +3,7 @@
  *
  * Thousands of towns, and some months, seasons and holidays, are also ordinary words. So the
  * decision depends on the words around them, on the vocabulary, and on when and where the searched
- * photos were taken; docs/search.md has the rules. */
+ * photos were taken. */
 #ifndef ICA_DOMAIN_SEARCH_FILTER_PHRASES_H
 #define ICA_DOMAIN_SEARCH_FILTER_PHRASES_H
 

@@ -9,7 +9,7 @@
  * did. But it stays if it looks like the images that were placed: then the names divide one kind of
  * image, such as solar cells by their defects, and a low logit only shows that SigLIP is unsure.
  *
- * The constants were chosen on the development sets that docs/group-by.md lists. */
+ * The constants were chosen on the development sets that bench/quality.md lists. */
 #include "domain/themes/classification.h"
 
 #include <math.h>

@@ -122,7 +122,7 @@ static void read_past(struct ica_http_members *members, struct body *body)
     body->edit.past = past;
 }
 
-/* {"kind": "person-merge", "person": 3, "other": 4}: see docs/people.md */
+/* {"kind": "person-merge", "person": 3, "other": 4} */
 static bool read_person(struct ica_http_members *members, struct body *body)
 {
     uint64_t person = 0;
@@ -144,7 +144,7 @@ static bool read_person(struct ica_http_members *members, struct body *body)
     return !members->request->problem.status;
 }
 
-/* {"kind": "album-add", "album": 3, "images": [4, 5]}: see docs/albums.md */
+/* {"kind": "album-add", "album": 3, "images": [4, 5]} */
 static bool read_album(struct ica_http_members *members, struct body *body)
 {
     enum ica_decision_kind kind = body->edit.kind;
@@ -169,7 +169,7 @@ static bool read_album(struct ica_http_members *members, struct body *body)
     return ica_http_members_end(members);
 }
 
-/* {"kind": "gather", "group": 3, "groups": [4, 5]}: see docs/collections.md */
+/* {"kind": "gather", "group": 3, "groups": [4, 5]} */
 static bool read_body(struct ica_http_request *request, struct body *body)
 {
     struct ica_http_members members = ica_http_members_of(request);

@@ -225,7 +225,7 @@ static enum ica_status share(struct ica_collection_client *self, const char *id,
     return send_command(self, id, command, NULL, err);
 }
 
-/* See docs/collections.md. */
+/* A decision as in src/http/api/openapi.json. */
 static json_t *edit_json(const struct ica_edit *edit)
 {
     const char *text = edit->text ? edit->text : "";

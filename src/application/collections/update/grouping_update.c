@@ -45,7 +45,7 @@ struct update {
     bool is_described;           /* the clustering run also writes the texts */
     enum ica_text_origin origin; /* how the stored group names were made */
     bool is_final;               /* no slower describer will replace them */
-    bool is_review;
+    bool is_review; /* an automatic regrouping, after growth or more SigLIP embeddings */
     bool is_growth; /* the groups are found again with the same settings */
     bool is_by_category;
     bool follows_siglip; /* more SigLIP embeddings would improve the groups */
