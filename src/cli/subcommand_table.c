@@ -34,8 +34,7 @@ const struct ica_command_info ica_index_subcommands[] = {
 const struct ica_command_info ica_models_subcommands[] = {
     {.name = "list", .summary = "list the installed and downloadable models",
      .usage = {"[OPTION]..."},
-     .text = "Lists the installed and downloadable models, and marks the default. Models that\n"
-             "were never tested with their published weights are hidden until installed.\n",
+     .text = "Lists the installed and downloadable models, and marks the default.\n",
      .examples = "  image-cluster-ai models list\n",
      .options = {{.name = "format", .help = "output format: table, json or csv"},
                  {.name = "models-dir"}}},
