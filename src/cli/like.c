@@ -176,7 +176,11 @@ static enum ica_status find_examples(struct ica_like *self, struct ica_error *er
         "";                  /* it may be the target */
     feed->every_name = true; /* a link can put a photo in two classes */
     enum ica_status status = ica_feed_find(feed, &self->settings, &folder, 1, err);
-    return status ? status : read_labels(self, err);
+    status = status ? status : read_labels(self, err);
+    return status == ICA_EINVALID && !strchr(folder, '/') /* a collection may have been meant */
+               ? ica_error_prefix(err, status, "\"%s\" is read as a folder, not as a collection. ",
+                                  folder)
+               : status;
 }
 
 static enum ica_status learn_folder(struct ica_like *self, const struct ica_monitor *monitor,

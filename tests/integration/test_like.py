@@ -128,7 +128,7 @@ class Like(unittest.TestCase):
         self.assert_refused("--new-groups", "needs --like")
         self.assertIn("the result has no groups", self.program("cluster new --save-classifier saved").stderr)
         self.assert_refused("--like sorted --copy-to new", "empty")
-        self.assert_refused("--like new", "subfolder")
+        self.assert_refused("--like new", "read as a folder.* subfolder")
         self.assert_refused("--like missing", "No such file or folder")
         for n in range(2001):
             self.put(f"many/{n}")

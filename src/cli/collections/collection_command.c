@@ -176,6 +176,9 @@ const char *ica_collection_grouping_name(const struct ica_grouping *grouping)
         ica_grouping_settings_read(grouping->settings, &defaults, &options, NULL)) {
         return grouping->name;
     }
+    if (ica_grouping_classes_from(grouping->settings)) {
+        return ICA_CLASSES_NAME;
+    }
     return ica_grouping_has_categories(&options) ? "categories"
                                                  : ica_strategy_name(options.clustering.strategy);
 }

@@ -57,7 +57,9 @@ enum ica_status ica_collection_load_argument(struct ica_collection_command *comm
 enum ica_status ica_collection_load_classes(struct ica_collection_command *command,
                                             struct ica_error *err) ICA_MUST_CHECK;
 
-/* A grouping's display name: its own name, or else its strategy's. */
+#define ICA_CLASSES_NAME "classes"
+
+/* A grouping's display name: its own name, or else that of its kind or strategy. */
 const char *ica_collection_grouping_name(const struct ica_grouping *grouping);
 
 /* Find a grouping's index by number, else by name; "" and "0" mean the first. Fails with

@@ -355,7 +355,7 @@ enum ica_status ica_collections_regroup_verb(struct ica_collection_command *comm
     const struct ica_snapshot *snapshot = command->snapshot;
     const char *source = command->settings->classes_from;
     const char *name = *command->settings->name ? command->settings->name
-                       : *source                ? "classes"
+                       : *source                ? ICA_CLASSES_NAME
                                                 : NULL;
     int64_t grouping =
         name ? 0 : snapshot->groupings->items[command->grouping].id; /* 0 creates a grouping */
