@@ -95,7 +95,7 @@ class Answers(CollectionTest):
             server.send_json("PATCH", path, {"chosen_grouping": 4}, "*")
         self.assertIn("add --grouping 4", self.run_command("export", "photos").stderr)
         self.assertRegex(self.command("changes", "photos", "--grouping", "4"), r"mug-1\.jpg.* mine")
-        self.assertRegex(self.command("groupings", "photos"), r"(?m)^\W*4 +classes ")
+        self.assertRegex(self.command("groupings", "photos"), r"(?m)^ +4 +\d+ +classes$")
 
     def test_new_class_folders_become_new_classes(self):
         def file(kind, folder, names):

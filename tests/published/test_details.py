@@ -56,11 +56,11 @@ class Details(unittest.TestCase):
     @unittest.skipUnless(FRUIT.is_dir(), "no reference data at ICA_TEST_PHOTOS")
     def test_a_collection_and_a_group_that_the_user_made_get_their_state(self):
         self.collections("add", FRUIT)
-        apples = self.shown()["rotten apples"]
-        self.collections("split", FRUIT, *apples[:12])
+        mouldy = self.shown()["mouldy citrus fruit"]
+        self.collections("split", FRUIT, *mouldy[:12])
         self.collections("update", FRUIT)
-        name, = (name for name, images in self.shown().items() if set(images) == set(apples[:12]))
-        self.assertRegex(name, "^(rotten|bruised|mouldy) .*apples")
+        name, = (name for name, images in self.shown().items() if set(images) == set(mouldy[:12]))
+        self.assertRegex(name, "^(rotten|bruised|mouldy) .*(citrus fruit|oranges)")
 
 
 if __name__ == "__main__":
