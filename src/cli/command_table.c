@@ -223,7 +223,7 @@ const struct ica_command_info ica_commands[ICA_COMMAND_COUNT] = {
      .summary = "create, rotate and revoke API keys",
      .usage = {"[SUBCOMMAND] [OPTION]..."},
      .text = "Manages the API keys of a server that other machines can reach. Once a key\n"
-             "exists, that server requires one from everybody, and each key has its own\n"
+             "exists, that server by default requires one, and each key has its own\n"
              "collections. Programs send it as `Authorization: Bearer KEY`; the web page asks\n"
              "for it. A running server picks up changes within seconds. Run this as the\n"
              "server's user, or give both the same --keys. Without a subcommand, lists the\n"
