@@ -142,7 +142,8 @@ class Grouping(unittest.TestCase):
                 shutil.copy(min(kind.iterdir()), self.photos / f"{kind.name}.jpg")
         textures = self.add_textures(0, range(8))
         self.collections("add", self.photos, "--language", "es")
-        self.assertTrue(self.sql("SELECT label FROM group_texts WHERE label LIKE 'people/%'"))
+        # Labels are in English, whatever the language. Food has several groups, so it has one on every processor.
+        self.assertTrue(self.sql("SELECT label FROM group_texts WHERE label LIKE 'food and drink/%'"))
         textures += self.add_textures(0, [8])
         for number, photo in enumerate(sorted((CONCEPTS / "giraffe").iterdir())[:6]):
             shutil.copy(photo, self.photos / f"new{number}.jpg")
