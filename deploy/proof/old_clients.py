@@ -26,6 +26,8 @@ SCRIPTS = {
         changed_files class_answers label_tables scientific_images sorted_folders""",
     "python": "package client albums curation datasets duplicates people image_text",
 }
+PINS = ("tests/requirements.txt", "tests/client-generator.txt", "tests/integration/dataset-readers.txt",
+        "tests/python/requirements.txt", "tests/python/ray.txt")
 # The failed cases of unittest, cmocka and Node.js.
 FAILURE = re.compile(r"^(?:(?:FAIL|ERROR): (\w+)|\[  FAILED  \] (test_\w+)|✖ (.+) \([\d.]+ms\))", re.MULTILINE)
 
@@ -44,13 +46,16 @@ def check_out(folder: pathlib.Path) -> None:
     for tool in (ROOT / "deps").iterdir():
         if not (link := folder / "deps" / tool.name).exists():
             link.symlink_to(tool)
+    # With its own pins, it would try to replace the shared tools.
+    for pins in PINS:
+        shutil.copy(ROOT / pins, folder / pins)
 
 
 def commands(old: pathlib.Path) -> dict[str, str]:
     """The shell command of each test, for the root of the old checkout."""
     found = {f"{kind}/{name}": f"cd tests/{kind} && python3 test_{name}.py"
              for kind, names in SCRIPTS.items() for name in names.split()}
-    found["clients/javascript"] = "tests/browser/run.sh unit tests/clients/javascript.test.mjs"
+    found["clients/javascript"] = "node --test-reporter=spec --test tests/clients/javascript.test.mjs"
     found["capi"] = (f"cc tests/capi/test_image_cluster_ai.c -Iinclude -Itests '-DICA_TEST_DATA=\"{old}/tests/data\"' "
                      f"'-DICA_WEIGHTS_DIR=\"{ROOT}/deps/models\"' "
                      f"-L'{BUILD}/lib' -Wl,-rpath,'{BUILD}/lib' -limage_cluster_ai -lcmocka -lm -o capi && ./capi")
