@@ -76,6 +76,10 @@ def prove_tests(report: Report, root: roots.Root, options: Sequence[str],
                 log: pathlib.Path) -> None:
     """Run test.sh, and write its output to `log`."""
     command = " ".join(["./test.sh", *options])
+    # Debian 12 and 13 have no Python and Node.js that are new enough for the tests.
+    if not (micromamba := shutil.which("micromamba")):
+        raise roots.CannotProve("micromamba is missing")
+    shutil.copy(micromamba, root.path / "usr/local/bin")
     report.say(f"{command}; its words go to {log.relative_to(ROOT)}")
     with open(log, "wb") as out:
         status = root.start(["./test.sh", *options], ENVIRONMENT, log=out, folder=CHECKOUT).wait()
@@ -83,7 +87,7 @@ def prove_tests(report: Report, root: roots.Root, options: Sequence[str],
     summaries = SUMMARY.findall(output)
     last = "{} passed, {} failed, {} skipped".format(*summaries[-1]) if summaries else \
         f"no summary: {output[-1000:]}"
-    report.check(f"`{command}` on a clean Debian", status == 0 and summaries, last)
+    report.check(f"`{command}` on a clean Debian with micromamba", status == 0 and summaries, last)
     for test in not_passed(output):
         report.say(test)
 
