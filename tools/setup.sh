@@ -425,7 +425,7 @@ conda_programs() {
     fi
     say "Fetching $what ..."
     rm -rf "$folder"
-    if ! micromamba create --yes --quiet --prefix "$folder" --override-channels --channel conda-forge \
+    if ! micromamba create --yes --prefix "$folder" --override-channels --channel conda-forge \
         --file "$pin" >"$log" 2>&1; then
         tail -n 15 "$log" >&2
         rm -rf "$folder"

@@ -41,6 +41,8 @@ def prove_cluster(report: Report, root: roots.Root) -> None:
     images, groups = groups_of(output)
     report.check("`./run.sh cluster samples/` on a clean Debian", groups > 1,
                  f"{images} images in {groups} groups")
+    is_clean = "SigLIP saw" in output and "warning" not in output.lower()
+    report.check("it uses SigLIP, and warns of nothing", is_clean, "" if is_clean else output[-3000:])
 
 
 def prove_serve(report: Report, root: roots.Root) -> None:

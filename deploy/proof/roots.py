@@ -67,7 +67,8 @@ class Host:
         certificates = pathlib.Path("/etc/ssl/certs/ca-certificates.crt")
         if certificates.exists():
             shutil.copy(certificates, folder / "certificates.pem")
-            for name in ("PIP_CERT", "SSL_CERT_FILE", "REQUESTS_CA_BUNDLE", "NODE_EXTRA_CA_CERTS"):
+            for name in ("PIP_CERT", "SSL_CERT_FILE", "REQUESTS_CA_BUNDLE", "NODE_EXTRA_CA_CERTS",
+                         "MAMBA_SSL_VERIFY"):
                 self.environment[name] = f"{HOST}/certificates.pem"
         self.environment["PIP_CACHE_DIR"] = f"{HOST}/pip"
         if os.path.exists("/etc/pip.conf"):
