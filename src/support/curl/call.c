@@ -193,8 +193,12 @@ static CURLcode set_message(struct ica_call *call)
 {
     const struct ica_call_request *request = &call->request;
     CURLcode code = call->lacks_header ? CURLE_OUT_OF_MEMORY : CURLE_OK;
-    SET(CURLOPT_URL, request->url);
-    SET(CURLOPT_CURLU, request->checked_url ? request->checked_url->parsed : NULL);
+    /* Only one is set, because newer versions of libcurl clear the URL even for a null CURLU. */
+    if (request->checked_url) {
+        SET(CURLOPT_CURLU, request->checked_url->parsed);
+    } else {
+        SET(CURLOPT_URL, request->url);
+    }
     SET(CURLOPT_CUSTOMREQUEST, request->method);
     SET(CURLOPT_NOBODY, (long)(request->method && strcmp(request->method, "HEAD") == 0));
     SET(CURLOPT_USERAGENT, request->agent);
