@@ -8,11 +8,20 @@
 #include "base/error.h"
 #include "base/writer.h"
 
-/* Expat 2.9 deprecates the only functions for positions that older versions have. */
-#if XML_MAJOR_VERSION > 2 || XML_MINOR_VERSION >= 9
-#define XML_GetCurrentByteIndex XML_GetCurrentByteIndex64
-#define XML_GetCurrentByteCount XML_GetCurrentByteCount64
-#endif
+/* Where the current event begins, and how many bytes it has. Expat 2.9 deprecates these functions,
+ * but their successors are missing from an older expat, which conda's Python may load instead. */
+#pragma GCC diagnostic push
+#pragma GCC diagnostic ignored "-Wdeprecated-declarations"
+static inline size_t ica_xml_event_start(XML_Parser parser)
+{
+    return (size_t)XML_GetCurrentByteIndex(parser);
+}
+
+static inline size_t ica_xml_event_size(XML_Parser parser)
+{
+    return (size_t)XML_GetCurrentByteCount(parser);
+}
+#pragma GCC diagnostic pop
 
 #define ICA_XMLNS_RDF "xmlns:rdf=\"http://www.w3.org/1999/02/22-rdf-syntax-ns#\""
 

@@ -97,7 +97,7 @@ static enum ica_xmp_property find_property(const char *expanded)
 
 static size_t position(const struct walk *walk)
 {
-    return walk->begin + (size_t)XML_GetCurrentByteIndex(walk->parser);
+    return walk->begin + ica_xml_event_start(walk->parser);
 }
 
 static void emit_text(const struct walk *walk)
@@ -110,7 +110,7 @@ static void emit_text(const struct walk *walk)
 static void emit_tag(const struct walk *walk, const char *name, bool is_end)
 {
     if (walk->visitor->tag) {
-        size_t end = position(walk) + (size_t)XML_GetCurrentByteCount(walk->parser);
+        size_t end = position(walk) + ica_xml_event_size(walk->parser);
         const struct ica_xmp_tag tag = {name, walk->depth, is_end, position(walk), end};
         walk->visitor->tag(walk->visitor->context, &tag);
     }
@@ -181,7 +181,7 @@ static void end_property(struct walk *walk)
         emit_text(walk);
     }
     if (walk->visitor->element) {
-        size_t end = position(walk) + (size_t)XML_GetCurrentByteCount(walk->parser);
+        size_t end = position(walk) + ica_xml_event_size(walk->parser);
         walk->visitor->element(walk->visitor->context, walk->property, walk->property_at, end);
     }
     walk->property = ICA_XMP_UNKNOWN;
@@ -195,7 +195,7 @@ static void on_end(void *context, const char *name)
     }
     if (walk->depth == 0) { /* nothing can be inserted into a self-closing rdf:RDF */
         walk->is_inside = false;
-        walk->insert_at = XML_GetCurrentByteCount(walk->parser) > 0 ? position(walk) : 0;
+        walk->insert_at = ica_xml_event_size(walk->parser) > 0 ? position(walk) : 0;
         return;
     }
     if (walk->property && walk->depth == ITEM && is_name(name, RDF, "li")) {

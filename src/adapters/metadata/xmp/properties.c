@@ -140,7 +140,7 @@ static void put_namespaces(struct walk *walk)
 static void erase_attribute(struct walk *walk, const char *prefix, const char *name, size_t length)
 {
     static const char blanks[] = " \t\r\n";
-    char *at = (char *)walk->erasable + XML_GetCurrentByteIndex(walk->parser);
+    char *at = (char *)walk->erasable + ica_xml_event_start(walk->parser);
     size_t n = strlen(prefix);
     at += strcspn(at, blanks);
     for (at += strspn(at, blanks); !strchr("/>", *at); at += strspn(at, blanks)) {
@@ -197,8 +197,7 @@ static void on_start(void *context, const char *name, const char **attributes)
     } else if (++walk->depth == DESCRIPTION) {
         begin_description(walk, attributes);
     } else if (walk->depth == PROPERTY) {
-        walk->property_at =
-            select_property(walk, name) ? (size_t)XML_GetCurrentByteIndex(walk->parser) : 0;
+        walk->property_at = select_property(walk, name) ? ica_xml_event_start(walk->parser) : 0;
     }
 }
 
@@ -208,8 +207,7 @@ static void on_end(void *context, const char *name)
     struct ica_buffer *copied = &walk->properties->copied;
     (void)name;
     if (walk->depth == PROPERTY && walk->property_at) {
-        size_t end = (size_t)XML_GetCurrentByteIndex(walk->parser) +
-                     (size_t)XML_GetCurrentByteCount(walk->parser);
+        size_t end = ica_xml_event_start(walk->parser) + ica_xml_event_size(walk->parser);
         if (walk->unwanted) {
             memset(walk->erasable + walk->property_at, ' ', end - walk->property_at);
         } else {
