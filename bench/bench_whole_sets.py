@@ -7,8 +7,8 @@ usage: bench_whole_sets.py BIN FOLDER ... [--scale]
 BIN is as for scoreboard.py. An image's class is the name of its folder, and each FOLDER needs a name
 of its own. The peers get both models' embeddings, joined as in the program.
 Seconds are for grouping, and for the program also naming. Memory is that of the whole
-process. An ungrouped image counts as a group. --scale instead times 10,000 and 100,000 embeddings,
-each a blend of three images of one class.
+process. An ungrouped image counts as a group. --scale instead times the grouping alone, of 10,000 and
+100,000 embeddings, each a blend of three images of one class.
 needs: what scoreboard.py needs
 """
 import argparse
@@ -104,7 +104,7 @@ def time_blends(programs: pathlib.Path, sets: dict[pathlib.Path, Matrix]) -> Non
             file = pathlib.Path(folder, "blends.npy")
             rows, classes = blend(sets, n)
             np.save(file, rows)
-            print_row(f"{n:,}", classes, run_program(programs, file, "--effort", "best", "--themes", "off"))
+            print_row(f"{n:,}", classes, run_program(programs, file, "--effort", "best", "--themes", "off", "--describer", "none"))
             print_row("EVoC", classes, run_peer("EVoC", file, 0))
 
 

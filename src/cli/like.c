@@ -191,6 +191,7 @@ static enum ica_status learn_folder(struct ica_like *self, const struct ica_moni
     enum ica_status status =
         ica_cluster_run_open(&run, self->engine, &self->settings, 0, &feed->files, monitor, err);
     if (!status) {
+        ica_run_set_classes(run, &self->classes); /* so it prepares for no naming */
         ica_run_expect(run, &self->settings.grouping, ica_feed_count_images(feed));
         status = ica_feed_run(feed, self->engine, run, err);
     }

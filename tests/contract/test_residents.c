@@ -119,6 +119,27 @@ static void test_loads_once_when_first_used(void **state)
     ica_residents_close(residents);
 }
 
+static void test_a_preload_takes_only_free_room(void **state)
+{
+    (void)state;
+    struct ica_residents *residents = open_with(MIB, 0);
+    struct thing things[] = {make("a", MIB), make("b", MIB)};
+    for (size_t i = 0; i < 2; i++) {
+        ica_residents_join(residents, &things[i].base);
+        ica_residents_preload(residents, &things[i].base);
+        now_s += 10;
+    }
+    assert_true(things[0].is_loaded);
+    assert_false(things[1].is_loaded);
+    ica_residents_preload(residents, &things[0].base);
+    use(residents, &things[0]);
+    assert_int_equal(things[0].n_loads, 1);
+    for (size_t i = 0; i < 2; i++) {
+        ica_residents_leave(residents, &things[i].base);
+    }
+    ica_residents_close(residents);
+}
+
 static void test_the_longest_idle_makes_room(void **state)
 {
     (void)state;
@@ -266,6 +287,7 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(test_loads_once_when_first_used),
+        cmocka_unit_test(test_a_preload_takes_only_free_room),
         cmocka_unit_test(test_the_longest_idle_makes_room),
         cmocka_unit_test(test_turns_are_longer_than_a_moment),
         cmocka_unit_test(test_too_large_a_one_is_refused),

@@ -40,6 +40,7 @@ static struct fixture {
     struct ica_cluster clusters[MAX_CLUSTERS];
     size_t n_clusters;
     struct ica_preferred_names preferred;
+    bool skips_specific_names;
     struct ica_group_caption captions[MAX_CLUSTERS];
     struct ica_phrase_source encoder;
     struct ica_description out[MAX_CLUSTERS];
@@ -111,8 +112,9 @@ static struct ica_features score(void)
     for (size_t row = 0; row < MAX_ROWS; row++) {
         it.siglip[row] = it.vectors[row];
     }
-    const struct ica_scoring scoring = {tree,        &features,  NULL,        it.siglip,
-                                        it.captures, it.colours, it.preferred};
+    const struct ica_scoring scoring = {
+        tree,        &features,  NULL,         it.siglip,
+        it.captures, it.colours, it.preferred, it.skips_specific_names};
     assert_int_equal(ica_name_scores_compute(&scoring, NULL, ICA_WORK_ALONE, it.scores, NULL),
                      ICA_OK);
     return features;
@@ -385,6 +387,17 @@ static void test_a_landmark_needs_its_position(void **state)
     expect_only_with((struct ica_capture){.has_position = true, .position = {-22.95, -43.16}},
                      (struct ica_capture){.has_position = true, .position = {46.0, 8.95}},
                      "mountain", "Sugarloaf Mountain");
+}
+
+static void test_a_group_gets_a_specific_name_that_its_images_skip(void **state)
+{
+    (void)state;
+    add(6, "snowy owl", "");
+    score();
+    assert_int_equal(it.scores[0].names[0], find("snowy owl", ""));
+    it.skips_specific_names = true;
+    assert_string_equal(describe(ICA_LANGUAGE_EN), "snowy owls");
+    assert_true(it.scores[0].names[0] < tree->n_everyday);
 }
 
 static void test_a_deep_name_is_for_groups_alone(void **state)
@@ -752,6 +765,7 @@ int main(void)
         TEST(test_an_estimate_of_an_animal_needs_the_classifier),
         TEST(test_a_festival_needs_its_date),
         TEST(test_a_landmark_needs_its_position),
+        TEST(test_a_group_gets_a_specific_name_that_its_images_skip),
         TEST(test_a_deep_name_is_for_groups_alone),
         TEST(test_no_evidence_outweighs_a_wrong_position),
         TEST(test_a_shared_style_adds_up),

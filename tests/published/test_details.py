@@ -14,6 +14,7 @@ import test_main_job as job
 
 job.TOOL = pathlib.Path(support.REAL_PROGRAM).with_name("group_embeddings")
 SIGLIP = "siglip-base-patch16-224"
+SAMPLES = pathlib.Path(__file__).resolve().parents[2] / "samples"
 FRUIT = pathlib.Path(os.environ["ICA_TEST_PHOTOS"]) / "data/fruit-freshness"
 PEPPERS = tuple(photo for photo in job.GROCERIES if "pepper" in photo[0] and ("green" in photo[0] or "red" in photo[0]))
 ORANGES = tuple(photo for photo in job.GROCERIES if photo[0].split()[-1] == "orange")
@@ -44,6 +45,19 @@ class Details(unittest.TestCase):
                 (damaged / path.name).symlink_to(path)
         names = self.names(PEPPERS, "--clusters", "2", "--cache-dir", self.folder / "cache", models=self.folder)
         self.assertEqual(names, {"green peppers", "red peppers"})
+
+    def log_of_samples(self, *options):
+        """The 30 samples twice, each with a byte of its own so that SigLIP computes them all."""
+        photos = pathlib.Path(tempfile.mkdtemp(dir=self.folder))
+        for number, sample in enumerate(2 * sorted(SAMPLES.glob("*.jpg"))):
+            (photos / f"{number}.jpg").write_bytes(sample.read_bytes() + bytes([number]))
+        return subprocess.run([support.PROGRAM, "cluster", photos, "--no-cache", "--log-level", "debug", "--threads", "1",
+                               "--models-dir", self.models, *options], check=True, capture_output=True, text=True).stderr
+
+    def test_the_text_encoder_is_loaded_among_the_images_and_only_for_names(self):
+        _, _, after_text_encoder = self.log_of_samples().split(f" loading {SIGLIP}")
+        self.assertIn(f"{SIGLIP} embeds an image", after_text_encoder)
+        self.assertEqual(self.log_of_samples("--describer", "none", "--effort", "best").count(f" loading {SIGLIP}"), 1)
 
     def collections(self, *arguments):
         return subprocess.check_output([support.PROGRAM, "collections", *arguments, "--quiet", "--models-dir", self.models,

@@ -118,6 +118,14 @@ enum ica_status ica_model_set_load(struct ica_model_set *set, struct ica_embedde
     return status;
 }
 
+void ica_model_set_preload_text(struct ica_model_set *set, const struct ica_model *model)
+{
+    struct ica_text_embedder *text = ica_model_set_text(set, model);
+    if (text) {
+        ica_residents_preload(set->residents, &((struct ica_lazy_text_embedder *)text)->resident);
+    }
+}
+
 bool ica_model_set_is_loaded(struct ica_model_set *set, const struct ica_embedder *embedder)
 {
     const struct ica_lazy_embedder *lazy = (const struct ica_lazy_embedder *)embedder;

@@ -61,6 +61,9 @@ const struct ica_weight_rows *ica_model_set_everyday(const struct ica_model_set 
 enum ica_status ica_model_set_load(struct ica_model_set *set, struct ica_embedder *embedder,
                                    struct ica_error *err) ICA_MUST_CHECK;
 
+/* Load the text tower of `model` ahead of its use, if it has one and there is room for it. */
+void ica_model_set_preload_text(struct ica_model_set *set, const struct ica_model *model);
+
 /* The installed models in the order of their names: the `index`-th, or NULL. */
 struct ica_embedder *ica_model_set_at(struct ica_model_set *set, size_t index);
 

@@ -178,6 +178,16 @@ void ica_residents_release(struct ica_residents *residents, struct ica_resident 
     (void)pthread_mutex_unlock(&residents->mutex);
 }
 
+void ica_residents_preload(struct ica_residents *residents, struct ica_resident *resident)
+{
+    (void)pthread_mutex_lock(&residents->mutex);
+    if (resident->residence == ICA_RESIDENCE_ABSENT && fits(residents, resident)) {
+        (void)load(residents, resident, NULL);
+        resident->idle_since_s = ica_clock_now_s(residents->config.clock);
+    }
+    (void)pthread_mutex_unlock(&residents->mutex);
+}
+
 void ica_residents_unload_idle(struct ica_residents *residents)
 {
     double idle_s = residents->config.idle_s;

@@ -62,6 +62,10 @@ enum ica_status ica_residents_acquire(struct ica_residents *residents,
 
 void ica_residents_release(struct ica_residents *residents, struct ica_resident *resident);
 
+/* Load `resident` ahead of its use, unless another would have to make room. A failure shows when it
+ * is acquired. */
+void ica_residents_preload(struct ica_residents *residents, struct ica_resident *resident);
+
 /* Unload entries that have been idle too long. Call periodically. */
 void ica_residents_unload_idle(struct ica_residents *residents);
 

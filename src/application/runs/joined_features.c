@@ -108,6 +108,8 @@ enum ica_status ica_run_scores_best_features(struct ica_run_scores *self,
                                          .is_blank = own->is_blank,
                                          .for_duplicates = own};
     *out = &self->joined;
+    /* They are seven tenths of the names, and change the groups of a large set very little. */
+    self->skips_specific_names = ica_run_scores_count_seen(self) > LARGE_SET;
     const struct ica_scoring scoring = ica_run_scores_images(self);
     const struct ica_embedding_reader reader = {join_block, &joining};
     return ica_name_scores_compute(&scoring, &reader, self->work, ica_run_scores_take_stale(self),

@@ -82,10 +82,19 @@ enum ica_status ica_run_reserve(struct ica_run *run, size_t n_images, struct ica
                                    err);
 }
 
+bool ica_run_judges_phrases(const struct ica_run *run, struct ica_grouping_options options)
+{
+    struct ica_describer_choice describer = {0};
+    return !run->classes &&
+           !ica_engine_settle_options(&run->context.engine, &options, &describer, NULL) &&
+           ica_describer_needs_files(describer);
+}
+
 void ica_run_expect(struct ica_run *run, const struct ica_grouping_options *options,
                     size_t n_images)
 {
     run->n_expected = n_images;
+    atomic_store(&run->context.preloads_text, ica_run_judges_phrases(run, *options));
     run->shared_budget = ica_run_scores_shared_budget(&run->context.engine, *options);
     atomic_store(&run->context.feeds_siglip, n_images <= run->shared_budget);
 }

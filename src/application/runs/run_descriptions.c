@@ -369,6 +369,8 @@ static enum ica_status score_each_image(struct ica_run_scores *scores, struct ic
 {
     struct ica_vocabulary_source *vocabulary = scores->engine->vocabulary;
     enum ica_status status = ica_run_scores_embed_doubtful(scores, err);
+    scores->is_stale |= scores->skips_specific_names;
+    scores->skips_specific_names = false;
     if (status || !scores->rows.tree || scores->rows.tree->n_facets > 0 ||
         ica_run_scores_count_seen(scores) == 0) {
         return status;

@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "application/media/media_file.h"
+#include "application/runs/run_scores.h"
 #include "base/memory.h"
 #include "domain/image/multi_crop.h"
 #include "domain/image/pixels.h"
@@ -75,8 +76,11 @@ static void embed_with_siglip(struct ica_run_item *item, const struct ica_pixels
         atomic_store(&context->feeds_siglip, false);
         free(item->siglip);
         item->siglip = NULL;
-    } else {
-        atomic_fetch_add(&context->n_siglip, 1);
+        return;
+    }
+    size_t n_computed = atomic_fetch_add(&context->n_siglip, 1) + 1;
+    if (atomic_load(&context->preloads_text)) {
+        ica_run_scores_preload_text(&context->engine, n_computed);
     }
 }
 

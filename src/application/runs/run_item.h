@@ -16,13 +16,14 @@ struct ica_run_context {
     struct ica_engine engine;
     struct ica_run_options options;
     struct ica_miniature_file miniatures; /* spill file of a large run */
-    atomic_int thumbnails;    /* enum ica_thumbnails; it may be less than the options say */
-    atomic_bool cancelled;    /* items that have not begun are skipped */
-    atomic_size_t n_decoded;  /* items whose file is not needed any more */
-    atomic_size_t n_done;     /* items that were processed or rejected */
-    atomic_size_t n_bytes;    /* memory used by all items */
-    atomic_bool feeds_siglip; /* SigLIP embeds each file that is decoded */
-    atomic_size_t n_siglip;   /* items that SigLIP embedded */
+    atomic_int thumbnails;     /* enum ica_thumbnails; it may be less than the options say */
+    atomic_bool cancelled;     /* items that have not begun are skipped */
+    atomic_size_t n_decoded;   /* items whose file is not needed any more */
+    atomic_size_t n_done;      /* items that were processed or rejected */
+    atomic_size_t n_bytes;     /* memory used by all items */
+    atomic_bool feeds_siglip;  /* SigLIP embeds each file that is decoded */
+    atomic_size_t n_siglip;    /* items that SigLIP embedded */
+    atomic_bool preloads_text; /* see ica_run_scores_preload_text() */
     struct ica_kept_pictures *pictures; /* owned; may be NULL */
 };
 

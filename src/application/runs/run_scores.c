@@ -8,6 +8,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "application/models/model_set.h"
 #include "base/memory.h"
 #include "domain/clustering/canonical_order.h"
 #include "domain/clustering/index_sort.h"
@@ -17,6 +18,8 @@
 #define DOUBTFUL_SHARE 0.15F              /* an image is doubtful if its best name has less */
 #define DOUBTFUL_RATE  8                  /* how much more often such images are sampled */
 #define GOLDEN_RATIO   0.6180339887498949 /* its multiples spread evenly, modulo 1 */
+/* Four in five runs of this many images need the text encoder, and half of those with 16. */
+#define TEXT_IS_LIKELY 32
 
 /* SigLIP's pass over some rows. Each is a task of its own, so no worker waits for another. */
 struct pass {
@@ -84,6 +87,13 @@ void ica_run_scores_read_ahead(const struct ica_engine *engine,
     const struct ica_name_tree *tree = NULL;
     if (engine->vocabulary) {
         (void)get_name_tree(engine, options, true, &tree, NULL);
+    }
+}
+
+void ica_run_scores_preload_text(const struct ica_engine *engine, size_t n_computed)
+{
+    if (n_computed == TEXT_IS_LIKELY && engine->models) {
+        ica_model_set_preload_text(engine->models, ica_second_embedder_model(engine->siglip));
     }
 }
 
@@ -190,10 +200,13 @@ static void run_task(void *argument)
         !atomic_exchange(&pass->has_stopped, true)) {
         pass->scores->failure = error;
     }
+    size_t n_computed = was_computed ? atomic_fetch_add(&pass->n_computed, 1) + 1 : 0;
     if (!was_computed) {
         atomic_fetch_add(&pass->n_cached, 1);
-    } else if (atomic_fetch_add(&pass->n_computed, 1) == 0) {
+    } else if (n_computed == 1) {
         pass->first_s = ica_clock_now_s(pass->scores->engine->clock);
+    } else if (pass->scores->preloads_text) {
+        ica_run_scores_preload_text(pass->scores->engine, n_computed);
     }
     atomic_store(&task->is_done, true);
 }
@@ -395,6 +408,7 @@ struct ica_scoring ica_run_scores_images(const struct ica_run_scores *self)
         .captures = self->rows.captures,
         .colours = self->colours,
         .preferred = self->rows.preferred,
+        .skips_specific_names = self->skips_specific_names,
     };
 }
 

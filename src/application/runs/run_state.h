@@ -40,6 +40,9 @@ struct ica_run {
 enum ica_status ica_run_collect(struct ica_run *run, struct ica_run_features *features,
                                 struct ica_result *result, struct ica_error *err) ICA_MUST_CHECK;
 
+/* Whether the run will name groups with details, for which it may need SigLIP's text encoder. */
+bool ica_run_judges_phrases(const struct ica_run *run, struct ica_grouping_options options);
+
 /* ---- Feature cache (cache_lookup.c) ---- */
 
 /* Whether the facts and the embedding of the file at `path` are cached. Pass `*out`, which starts

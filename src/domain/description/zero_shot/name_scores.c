@@ -454,9 +454,10 @@ enum ica_status ica_name_scores_compute(const struct ica_scoring *scoring,
 {
     size_t n = scoring->features->n;
     const struct ica_name_tree *tree = scoring->tree;
+    size_t n_names = scoring->skips_specific_names ? tree->n_everyday : tree->n_shallow;
     struct ica_scratch scratch = {0};
     struct job job = {.scoring = scoring,
-                      .shallow = ica_name_columns_new(tree, tree->n_shallow, &scratch),
+                      .shallow = ica_name_columns_new(tree, n_names, &scratch),
                       .everyday = ica_name_columns_new(tree, tree->n_everyday, &scratch),
                       .preferred =
                           ica_scratch_array(&scratch, scoring->preferred.n, sizeof *job.preferred),

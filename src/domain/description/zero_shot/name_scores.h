@@ -55,6 +55,7 @@ struct ica_scoring {
     const struct ica_capture *captures;       /* for names with a season or a place */
     const struct ica_colour_shares *colours;
     struct ica_preferred_names preferred;
+    bool skips_specific_names; /* for images; a group's mean is always scored against them */
 };
 
 /* Other work that needs the images' SigLIP embeddings or their estimates. `read` gets a block of at
