@@ -270,8 +270,7 @@ enum ica_status ica_run_scores_embed(struct ica_run_scores *self, const size_t r
     struct ica_task_queue *queue = NULL;
     struct pass pass = {.scores = self,
                         .tasks = ica_scratch_array(&self->scratch, n, sizeof *pass.tasks)};
-    if (!pass.tasks ||
-        ica_executor_queue_open(executor, 2 * executor->parallel.n_workers, &queue, err)) {
+    if (!pass.tasks || ica_executor_queue_open(executor, n, &queue, err)) {
         return ica_error_nomem(err, "the embeddings");
     }
     for (size_t i = 0; i < n; i++) {

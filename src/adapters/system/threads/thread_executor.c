@@ -32,7 +32,8 @@ struct ica_task_queue {
     size_t max_queued_cost;
     size_t n_running;
     double used_s; /* of its turn, less the moments at which the running tasks began: see used() */
-    pthread_cond_t progress; /* one of its tasks was taken or ended */
+    pthread_cond_t taken;   /* a worker took one of its tasks */
+    pthread_cond_t drained; /* the last of them has ended */
 };
 
 struct thread_executor {
@@ -122,13 +123,15 @@ static void *work(void *argument)
         struct ica_task task = dequeue(lane);
         lane->n_running++;
         lane->used_s -= ica_now_s();
-        (void)pthread_cond_broadcast(&lane->progress);
+        (void)pthread_cond_broadcast(&lane->taken);
         (void)pthread_mutex_unlock(&executor->mutex);
         task.run(task.argument);
         (void)pthread_mutex_lock(&executor->mutex);
         lane->n_running--;
         lane->used_s += ica_now_s();
-        (void)pthread_cond_broadcast(&lane->progress);
+        if (!lane->first && !lane->n_running) {
+            (void)pthread_cond_broadcast(&lane->drained);
+        }
     }
     (void)pthread_mutex_unlock(&executor->mutex);
     return NULL;
@@ -144,7 +147,8 @@ static enum ica_status queue_open(struct ica_executor *self, size_t max_queued_c
         return ica_error_nomem(err, "a task queue");
     }
     lane->max_queued_cost = max_queued_cost;
-    (void)ica_condition_init(&lane->progress);
+    (void)ica_condition_init(&lane->taken);
+    (void)ica_condition_init(&lane->drained);
     (void)pthread_mutex_lock(&executor->mutex);
     if (executor->cursor) {
         lane->next = executor->cursor;
@@ -166,7 +170,7 @@ static bool submit(struct ica_executor *self, struct ica_task_queue *lane, struc
     (void)pthread_mutex_lock(&executor->mutex);
     int late = 0;
     while (!has_room(lane, task->cost) && !late) {
-        late = pthread_cond_timedwait(&lane->progress, &executor->mutex, &deadline);
+        late = pthread_cond_timedwait(&lane->taken, &executor->mutex, &deadline);
     }
     bool queued = has_room(lane, task->cost);
     if (queued) {
@@ -185,7 +189,7 @@ static bool wait_for_lane(struct ica_executor *self, struct ica_task_queue *lane
     (void)pthread_mutex_lock(&executor->mutex);
     int late = 0;
     while ((lane->first || lane->n_running) && !late) {
-        late = pthread_cond_timedwait(&lane->progress, &executor->mutex, &deadline);
+        late = pthread_cond_timedwait(&lane->drained, &executor->mutex, &deadline);
     }
     bool done = !lane->first && !lane->n_running;
     (void)pthread_mutex_unlock(&executor->mutex);
@@ -197,7 +201,7 @@ static void queue_close(struct ica_executor *self, struct ica_task_queue *lane)
     struct thread_executor *executor = downcast(self);
     (void)pthread_mutex_lock(&executor->mutex);
     while (lane->first || lane->n_running) {
-        (void)pthread_cond_wait(&lane->progress, &executor->mutex);
+        (void)pthread_cond_wait(&lane->drained, &executor->mutex);
     }
     lane->previous->next = lane->next;
     lane->next->previous = lane->previous;
@@ -205,7 +209,8 @@ static void queue_close(struct ica_executor *self, struct ica_task_queue *lane)
         executor->cursor = lane->next == lane ? NULL : lane->next;
     }
     (void)pthread_mutex_unlock(&executor->mutex);
-    (void)pthread_cond_destroy(&lane->progress);
+    (void)pthread_cond_destroy(&lane->taken);
+    (void)pthread_cond_destroy(&lane->drained);
     free(lane);
 }
 
