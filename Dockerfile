@@ -55,10 +55,10 @@ ARG EXTRA_PACKAGES=""
 # hadolint ignore=DL3008,SC2086
 RUN apt-get update \
     && apt-get install -y --no-install-recommends $EXTRA_PACKAGES \
-        ca-certificates libaom3 libcairo2 libcurl4 libexpat1 libglib2.0-0 libgnutls30 libjansson4 \
-        libjpeg62-turbo libjxl0.7 liblcms2-2 libmicrohttpd12 libnettle8 libopenjp2-7 libpcre2-8-0 \
-        libpq5 libqrencode4 libraw20 librsvg2-2 libspng0 libsqlite3-0 libtiff6 libutf8proc2 libwebp7 \
-        libwebpdemux2 \
+        ca-certificates libaom3 libcairo2 libcurl4 libexpat1 libgdk-pixbuf-2.0-0 libglib2.0-0 \
+        libgnutls30 libjansson4 libjpeg62-turbo libjxl0.7 liblcms2-2 libmicrohttpd12 libnettle8 \
+        libopenjp2-7 libpcre2-8-0 libpq5 libqrencode4 libraw20 librsvg2-2 libspng0 libsqlite3-0 \
+        libtiff6 libutf8proc2 libwebp7 libwebpdemux2 \
     && rm -rf /var/lib/apt/lists/* \
     && useradd --system --no-log-init --uid 10001 --user-group --home-dir /nonexistent \
         --shell /usr/sbin/nologin image-cluster-ai \

@@ -26,6 +26,9 @@ jobs:
       - uses: actions/checkout@v5
         with:
           persist-credentials: false
+      - uses: mamba-org/setup-micromamba@v2 # the wheel needs a newer Python than Debian's
+        with:
+          init-shell: none
       # In cgroup v2, a group that has processes cannot hand its controllers to the groups that podman and systemd
       # create. So the container's processes move into a group of their own first. Some end before they are moved.
       - name: Build and prove

@@ -34,6 +34,13 @@ def copy_checkout(target: pathlib.Path) -> None:
             shutil.copy2(ROOT / name, place, follow_symlinks=False)
 
 
+def lend_micromamba(root: roots.Root) -> None:
+    """Debian 12 and 13 have no Python and Node.js that are new enough for the package and the tests."""
+    if not (micromamba := shutil.which("micromamba")):
+        raise roots.CannotProve("micromamba is missing")
+    shutil.copy(micromamba, root.path / "usr/local/bin")
+
+
 def prove_cluster(report: Report, root: roots.Root) -> None:
     """The first start: sets up, builds, groups."""
     report.say("./run.sh cluster samples/")
@@ -78,10 +85,7 @@ def prove_tests(report: Report, root: roots.Root, options: Sequence[str],
                 log: pathlib.Path) -> None:
     """Run test.sh, and write its output to `log`."""
     command = " ".join(["./test.sh", *options])
-    # Debian 12 and 13 have no Python and Node.js that are new enough for the tests.
-    if not (micromamba := shutil.which("micromamba")):
-        raise roots.CannotProve("micromamba is missing")
-    shutil.copy(micromamba, root.path / "usr/local/bin")
+    lend_micromamba(root)
     report.say(f"{command}; its words go to {log.relative_to(ROOT)}")
     with open(log, "wb") as out:
         status = root.start(["./test.sh", *options], ENVIRONMENT, log=out, folder=CHECKOUT).wait()

@@ -5,6 +5,8 @@ import dataclasses
 import json
 import re
 
+from proof import roots
+
 KNOWN = {"ARG", "FROM", "LABEL", "ENV", "WORKDIR", "COPY", "RUN", "USER", "EXPOSE", "HEALTHCHECK",
          "ENTRYPOINT", "CMD"}
 EXPANDED = {"FROM", "LABEL", "ENV", "WORKDIR", "COPY", "USER", "EXPOSE"}  # not RUN: its shell does
@@ -101,7 +103,7 @@ def expand(text, variables):
 
 def parse(text):
     """The stages of a Dockerfile, in order. Names of earlier stages are left to the caller."""
-    stages, variables = [], {}
+    stages, variables = [], {"PATH": roots.PATH}
     for line, instruction in logical_lines(text):
         keyword, _, rest = instruction.partition(" ")
         if keyword not in KNOWN:

@@ -7,7 +7,7 @@ import shutil
 import tempfile
 
 from proof import glibc, roots
-from proof.commands import CHECKOUT, DEBIAN, ENVIRONMENT, copy_checkout
+from proof.commands import CHECKOUT, DEBIAN, ENVIRONMENT, copy_checkout, lend_micromamba
 from proof.packages import only
 from proof.report import ROOT, Report, groups_of
 
@@ -34,10 +34,13 @@ except KeyboardInterrupt:
 
 
 def prepare(root: roots.Root, packages: list[str]) -> None:
-    """Install the system packages that a user would already have."""
+    """Install what a user would already have: these system packages, and Python in /venv."""
     root.run(["apt-get", "update", "-q"])
-    root.run(["apt-get", "install", "-y", "-q", "--no-install-recommends", "python3-venv", *packages])
-    root.run(["python3", "-m", "venv", "/venv"])
+    root.run(["apt-get", "install", "-y", "-q", "--no-install-recommends", "ca-certificates", *packages])
+    lend_micromamba(root)
+    python = (ROOT / ".python-version").read_text(encoding="ascii").strip()
+    root.run(["micromamba", "create", "--yes", "--prefix", "/venv", "--channel", "conda-forge", f"python={python}", "pip"],
+             ENVIRONMENT)
     shutil.copytree(ROOT / "samples", root.path / "samples")
 
 
@@ -61,7 +64,7 @@ def prove_repository(report: Report, store: roots.Store, out: pathlib.Path) -> N
     with tempfile.TemporaryDirectory(dir=store.folder) as upper:
         os.chmod(upper, 0o755)
         with store.mounted(store.debian(DEBIAN), upper) as root:
-            prepare(root, ["git", "ca-certificates"])
+            prepare(root, ["git"])
             copy_checkout(root.path / CHECKOUT.lstrip("/"))
             commit = root.run(["sh", "-c", COMMIT], ENVIRONMENT, folder=CHECKOUT).split()[-1]
             # pip caches the wheel of a commit, so the second command does not rebuild it.

@@ -118,6 +118,10 @@ class DockerTest(unittest.TestCase):
         for text, argv in (('[ "$A" = 1 ] || b', ["/bin/sh", "-c", '[ "$A" = 1 ] || b']), ('["a", "b"]', ["a", "b"])):
             self.assertEqual(dockerfile.Instruction(1, "RUN", {}, text).argv(), argv)
 
+    def test_a_stage_extends_the_default_path(self):
+        stage, = dockerfile.parse("FROM debian:12\nENV PATH=/tools:$PATH\n")
+        self.assertRegex(stage.environment()["PATH"], "^/tools:.*:/usr/bin:")
+
     def test_readers_refuse_what_they_do_not_know(self):
         with self.assertRaises(dockerfile.DockerfileError):
             dockerfile.parse("FROM debian:12\nONBUILD RUN x\n")
