@@ -200,9 +200,10 @@ ica_script(long/collection_rules integration/test_collection_rules.py ${long})
 ica_script(long/collection_walk integration/test_collection_walk.py ${long})
 ica_script(long/privacy integration/test_privacy.py ${long} ARGUMENTS Walk)
 ica_script(long/requests integration/test_openapi.py ${long} ARGUMENTS Generated)
-ica_script(long/model_loads published/test_embeddings.py ${long} ${published} ARGUMENTS -k every_load)
-ica_script(long/presets published/test_embeddings.py ${long} ${published} ARGUMENTS -k proof_of_concept)
-ica_script(long/captions published/test_smolvlm.py ${long} ${published} ARGUMENTS -k tokens -k command_line)
+set(long_published ${long} ${published} LOCK published) # they share one model store
+ica_script(long/model_loads published/test_embeddings.py ${long_published} ARGUMENTS -k every_load)
+ica_script(long/presets published/test_embeddings.py ${long_published} ARGUMENTS -k proof_of_concept)
+ica_script(long/captions published/test_smolvlm.py ${long_published} ARGUMENTS -k tokens -k command_line)
 ica_test(long/actions ${long} COMMAND ${node} browser ${CMAKE_CURRENT_SOURCE_DIR}/browser/actions.test.mjs)
 ica_test(long/page_walk ${long} COMMAND ${node} browser ${CMAKE_CURRENT_SOURCE_DIR}/browser/walk.test.mjs)
 
