@@ -346,8 +346,8 @@ static void test_an_estimate_of_an_animal_needs_the_classifier(void **state)
                                           .n_classes = N_CLASSES,
                                           .probabilities = probabilities};
     const float *siglip[3] = {it.vectors[0]};
-    const struct ica_scoring scoring = {tree,        &features,  NULL,        siglip,
-                                        it.captures, it.colours, it.preferred};
+    const struct ica_scoring scoring = {tree,        &features,  NULL,         siglip,
+                                        it.captures, it.colours, it.preferred, false};
     assert_int_equal(ica_name_scores_compute(&scoring, NULL, ICA_WORK_ALONE, it.scores, NULL),
                      ICA_OK);
     assert_int_equal(it.scores[0].names[0], find("monkey", ""));
