@@ -108,7 +108,7 @@ enum ica_status ica_run_scores_best_features(struct ica_run_scores *self,
                                          .is_blank = own->is_blank,
                                          .for_duplicates = own};
     *out = &self->joined;
-    /* They are seven tenths of the names, and change the groups of a large set very little. */
+    /* Specific names are seven tenths of those scored, and groups still get them by their means. */
     self->skips_specific_names = ica_run_scores_count_seen(self) > LARGE_SET;
     const struct ica_scoring scoring = ica_run_scores_images(self);
     const struct ica_embedding_reader reader = {join_block, &joining};
