@@ -19,6 +19,8 @@ FRUIT = pathlib.Path(os.environ["ICA_TEST_PHOTOS"]) / "data/fruit-freshness"
 PEPPERS = tuple(photo for photo in job.GROCERIES if "pepper" in photo[0] and ("green" in photo[0] or "red" in photo[0]))
 ORANGES = tuple(photo for photo in job.GROCERIES if photo[0].split()[-1] == "orange")
 
+CABBAGES = tuple(photo for photo in job.GROCERIES if "cabbage" in photo[0])
+
 
 class Details(unittest.TestCase):
     def setUp(self):
@@ -46,10 +48,17 @@ class Details(unittest.TestCase):
         names = self.names(PEPPERS, "--clusters", "2", "--cache-dir", self.folder / "cache", models=self.folder)
         self.assertEqual(names, {"green peppers", "red peppers"})
 
+    def test_the_text_encoder_is_loaded_only_for_a_likely_detail(self):
+        cache = self.folder / "cache"
+        self.assertEqual(self.names(CABBAGES, "--cache-dir", cache), {"cabbages"})  # "blemished" is too unlikely
+        n_graphs = len(list(cache.rglob("*.blob")))
+        self.names(PEPPERS, "--clusters", "2", "--cache-dir", cache)
+        self.assertEqual(len(list(cache.rglob("*.blob"))), n_graphs + 1)
+
     def log_of_samples(self, *options):
-        """The 30 samples twice, each with a byte of its own so that SigLIP computes them all."""
+        """The 30 samples three times, each with a byte of its own so that SigLIP computes them all."""
         photos = pathlib.Path(tempfile.mkdtemp(dir=self.folder))
-        for number, sample in enumerate(2 * sorted(SAMPLES.glob("*.jpg"))):
+        for number, sample in enumerate(3 * sorted(SAMPLES.glob("*.jpg"))):
             (photos / f"{number}.jpg").write_bytes(sample.read_bytes() + bytes([number]))
         return subprocess.run([support.PROGRAM, "cluster", photos, "--no-cache", "--log-level", "debug", "--threads", "1",
                                "--models-dir", self.models, *options], check=True, capture_output=True, text=True).stderr

@@ -18,8 +18,8 @@
 #define DOUBTFUL_SHARE 0.15F              /* an image is doubtful if its best name has less */
 #define DOUBTFUL_RATE  8                  /* how much more often such images are sampled */
 #define GOLDEN_RATIO   0.6180339887498949 /* its multiples spread evenly, modulo 1 */
-/* Four in five runs of this many images need the text encoder, and half of those with 16. */
-#define TEXT_IS_LIKELY 32
+/* Half of the runs of this many images need the text encoder, and a quarter of those with 32. */
+#define TEXT_IS_LIKELY 64
 
 /* SigLIP's pass over some rows. Each is a task of its own, so no worker waits for another. */
 struct pass {
