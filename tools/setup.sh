@@ -373,16 +373,20 @@ models() {
 
 # ---- tools of the tests ---------------------------------------------------------------------------
 
-has_runtimes() {
-    [[ $(cd "$root" && python3 --version 2>/dev/null) == "Python $(<"$root/.python-version")."* ]] &&
-        is_at_least 26 node --version
-}
+# has_runtimes VERSION TIER: the tier "all" takes no newer Python, for which Ray has no build.
+has_runtimes() (
+    cd "$root" && is_at_least "$1" python3 --version && is_at_least 26 node --version &&
+        [[ $2 != all || $(python3 --version) == "Python $1."* ]]
+)
 
+# runtimes TIER
 runtimes() {
-    if ! has_runtimes; then
+    local version
+    version=$(<"$root/.python-version")
+    if ! has_runtimes "$version" "$1"; then
         conda_programs runtimes "Python and Node.js"
         hash -r
-        has_runtimes || die "the tests need Python $(<"$root/.python-version") as python3, and Node.js 26 or newer." \
+        has_runtimes "$version" "$1" || die "the tests need Python $version as python3, and Node.js 26 or newer." \
             "Put them on the PATH, or put micromamba there, with which this script fetches them."
     fi
 }
@@ -476,7 +480,7 @@ main() {
                 *) usage ;;
             esac
             build_tools
-            runtimes
+            runtimes "${2:-}"
             if [[ ${2:-} == all ]]; then
                 tools_of_all_tests &
                 fetching=$!
