@@ -157,7 +157,7 @@ static enum ica_status note_grouping(void *context, const struct ica_grouping *g
                    grouping->texts[i].text);
     }
     for (size_t i = 0; i < grouping->n_drafts; i++) {
-        const struct ica_draft *draft = &grouping->drafts[i];
+        const struct ica_class_draft *draft = &grouping->drafts[i];
         (void)note(context, " %lld%c%lld", (long long)draft->image, draft->is_confirmed ? '!' : '?',
                    (long long)draft->group);
     }
@@ -422,7 +422,7 @@ static void test_groupings(void **state)
     assert_int_equal(head(f, ID).next_group, 6);
     grouping.n_assignments = 1;
     grouping.n_texts = 0;
-    grouping.drafts = (const struct ica_draft[]){{1, 4, true}, {2, ICA_NO_CLUSTER, false}};
+    grouping.drafts = (const struct ica_class_draft[]){{1, 4, true}, {2, ICA_NO_CLUSTER, false}};
     grouping.n_drafts = 2;
     grouping.answers_stamp = -5000000000;
     change(f, &(struct ica_collection_change){.grouping = &grouping, .next_group = 3});

@@ -56,7 +56,7 @@ static enum ica_status mark_classes(struct ica_result *result, const struct ica_
     if (!result->has_confirmations) {
         return ICA_OK;
     }
-    struct ica_draft *drafts = ica_array_new(shown->n, sizeof *drafts);
+    struct ica_class_draft *drafts = ica_array_new(shown->n, sizeof *drafts);
     bool ok = drafts && ica_decisions_revise_drafts(snapshot->decisions, grouping, shown->numbers,
                                                     shown->n, drafts);
     for (size_t row = 0; row < shown->n && ok; row++) {

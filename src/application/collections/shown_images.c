@@ -245,7 +245,7 @@ static void keep_examples(struct ica_shown_images *shown, const struct ica_snaps
 {
     const struct ica_decided_groups *groups = &snapshot->groups[grouping];
     const struct ica_snapshot_images *images = snapshot->images;
-    struct ica_draft *answers = ica_scratch_array(memory, images->n, sizeof *answers);
+    struct ica_class_draft *answers = ica_scratch_array(memory, images->n, sizeof *answers);
     memory->failed = !answers || !ica_decisions_revise_drafts(snapshot->decisions,
                                                               &snapshot->groupings->items[grouping],
                                                               images->numbers, images->n, answers);

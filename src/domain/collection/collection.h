@@ -153,7 +153,7 @@ struct ica_assignment {
 
 /* Where an image of a grouping by category was before anything was learnt from users' answers. It
  * is stored as it is, so has no padding. */
-struct ica_draft {
+struct ica_class_draft {
     int64_t image;
     int64_t group;        /* id, or ICA_NO_CLUSTER */
     int64_t is_confirmed; /* a user had put it there, in the grouping that the classes came from */
@@ -214,8 +214,8 @@ struct ica_grouping {
     const struct ica_group_text *texts; /* ascending by group, then by decision */
     /* Only in groupings by category: */
     size_t n_drafts;
-    const struct ica_draft *drafts; /* ascending by image */
-    int64_t answers_stamp;          /* a hash of the answers that the assignments follow */
+    const struct ica_class_draft *drafts; /* ascending by image */
+    int64_t answers_stamp;                /* a hash of the answers that the assignments follow */
 };
 
 /* Whether the settings have "strategy=events". */

@@ -202,7 +202,7 @@ bool ica_decisions_for_grouping(const struct ica_decision decisions[], size_t n,
 }
 
 static void revise_drafts(const struct ica_decision *decision, const int64_t numbers[], size_t n,
-                          struct ica_draft drafts[])
+                          struct ica_class_draft drafts[])
 {
     bool confirms = decision->kind == ICA_DECISION_GATHER && !decision->is_old_merge;
     for (size_t i = 0; i < n && decision->n_groups > 0; i++) {
@@ -220,17 +220,17 @@ static void revise_drafts(const struct ica_decision *decision, const int64_t num
 }
 
 static void start_drafts(const struct ica_grouping *grouping, const int64_t numbers[], size_t n,
-                         struct ica_draft out[])
+                         struct ica_class_draft out[])
 {
     for (size_t i = 0; i < n; i++) {
-        out[i] = (struct ica_draft){numbers[i], ICA_NO_CLUSTER, false};
+        out[i] = (struct ica_class_draft){numbers[i], ICA_NO_CLUSTER, false};
     }
     bool is_learnt = grouping->n_drafts > 0 || grouping->answers_stamp;
     for (size_t k = 0; k < (is_learnt ? grouping->n_drafts : grouping->n_assignments); k++) {
-        const struct ica_draft draft =
+        const struct ica_class_draft draft =
             is_learnt ? grouping->drafts[k]
-                      : (struct ica_draft){grouping->assignments[k].image,
-                                           grouping->assignments[k].group, false};
+                      : (struct ica_class_draft){grouping->assignments[k].image,
+                                                 grouping->assignments[k].group, false};
         size_t i = ica_number_find(numbers, n, draft.image);
         if (i != SIZE_MAX) {
             out[i] = draft;
@@ -257,7 +257,7 @@ static bool was_answered(const struct ica_decisions *decisions, int64_t scope, i
 
 /* Version 0.6.0 stored the images of old merges as confirmed when it made classes of the groups. */
 static void unconfirm_merged(const struct ica_decisions *decisions, const int64_t numbers[],
-                             size_t n, struct ica_draft drafts[])
+                             size_t n, struct ica_class_draft drafts[])
 {
     for (size_t d = 0; d < decisions->n; d++) {
         const struct ica_decision *one = &decisions->items[d];
@@ -272,7 +272,7 @@ static void unconfirm_merged(const struct ica_decisions *decisions, const int64_
 
 bool ica_decisions_revise_drafts(const struct ica_decisions *decisions,
                                  const struct ica_grouping *grouping, const int64_t numbers[],
-                                 size_t n, struct ica_draft out[])
+                                 size_t n, struct ica_class_draft out[])
 {
     start_drafts(grouping, numbers, n, out);
     unconfirm_merged(decisions, numbers, n, out);
@@ -298,7 +298,7 @@ static bool looks_like_old_merge(const struct ica_decision *move)
 /* `sources` has room for `n` groups. The command line's merges also listed the members of
  * their target, which shows even after the images were grouped anew. */
 static bool takes_whole_groups(const struct ica_decision *move, const int64_t numbers[], size_t n,
-                               const struct ica_draft drafts[], int64_t sources[])
+                               const struct ica_class_draft drafts[], int64_t sources[])
 {
     bool has_witnesses = move->n_witnesses > 0 && move->n_images > move->group_size;
     for (size_t k = 0; k < move->n_witnesses && has_witnesses; k++) {
@@ -331,7 +331,7 @@ bool ica_decisions_find_old_merges(struct ica_decisions *decisions,
         return true;
     }
     struct ica_scratch memory = {0};
-    struct ica_draft *drafts = ica_scratch_array(&memory, n, sizeof *drafts);
+    struct ica_class_draft *drafts = ica_scratch_array(&memory, n, sizeof *drafts);
     int64_t *sources = ica_scratch_array(&memory, n, sizeof *sources);
     struct ica_decision *own = ica_scratch_array(&memory, end, sizeof *own);
     bool ok = !memory.failed && ica_decisions_for_grouping(decisions->items, end, grouping, own);

@@ -186,7 +186,7 @@ bool ica_decisions_for_grouping(const struct ica_decision decisions[], size_t n,
  * which confirms them. False when out of memory. */
 bool ica_decisions_revise_drafts(const struct ica_decisions *decisions,
                                  const struct ica_grouping *grouping, const int64_t numbers[],
-                                 size_t n, struct ica_draft out[]);
+                                 size_t n, struct ica_class_draft out[]);
 
 /* Set `is_old_merge` for the moves that were merges in this grouping: those from before format 19
  * that take whole groups. False when out of memory. */

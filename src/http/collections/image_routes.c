@@ -194,7 +194,7 @@ static enum ica_status set_confirmed(void *context, const struct ica_grouping *g
     struct ica_scratch memory = {0};
     size_t n = json_array_size(page->images);
     int64_t *numbers = ica_scratch_array(&memory, n, sizeof *numbers);
-    struct ica_draft *drafts = ica_scratch_array(&memory, n, sizeof *drafts);
+    struct ica_class_draft *drafts = ica_scratch_array(&memory, n, sizeof *drafts);
     for (size_t i = 0; i < n && numbers; i++) {
         numbers[i] = json_integer_value(json_object_get(json_array_get(page->images, i), "id"));
     }

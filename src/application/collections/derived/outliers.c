@@ -210,11 +210,11 @@ size_t ica_outliers_count_junk(const struct ica_snapshot_images *images)
 
 /* Per image, `is_confirmed` if a user put it where it is, or said that it fits there. NULL when out
  * of memory. */
-static struct ica_draft *find_answers(const struct ica_snapshot *snapshot, size_t grouping)
+static struct ica_class_draft *find_answers(const struct ica_snapshot *snapshot, size_t grouping)
 {
     const struct ica_snapshot_images *images = snapshot->images;
     const int64_t *groups = snapshot->groups[grouping].groups;
-    struct ica_draft *answers = ica_array_new(images->n, sizeof *answers);
+    struct ica_class_draft *answers = ica_array_new(images->n, sizeof *answers);
     if (!answers ||
         !ica_decisions_revise_drafts(snapshot->decisions, &snapshot->groupings->items[grouping],
                                      images->numbers, images->n, answers)) {
@@ -251,7 +251,7 @@ static enum ica_status select_top(const struct ica_outlier ratings[],
                                   size_t *n, struct ica_error *err)
 {
     bool has_junk = ica_outliers_count_junk(snapshot->images) > 0;
-    struct ica_draft *answers = find_answers(snapshot, query->grouping);
+    struct ica_class_draft *answers = find_answers(snapshot, query->grouping);
     if (!answers) {
         return ica_error_nomem(err, "the outliers");
     }

@@ -25,7 +25,7 @@ int32_t ica_class_study_label(const struct ica_class_study *self, int64_t group)
     return c == SIZE_MAX ? ICA_NONE_OF_THESE : (int32_t)c;
 }
 
-static bool has_class(const struct ica_draft *draft)
+static bool has_class(const struct ica_class_draft *draft)
 {
     return draft->is_confirmed || draft->group != ICA_NO_CLUSTER;
 }
@@ -62,7 +62,7 @@ static struct ica_decisions without_answers(const struct ica_decisions *all,
 }
 
 /* An image that had left a class before that was hidden must not vanish into it again. */
-static void keep_visible(struct ica_draft drafts[], const struct ica_decided_groups *shown)
+static void keep_visible(struct ica_class_draft drafts[], const struct ica_decided_groups *shown)
 {
     for (size_t g = 0; g < shown->n_groups; g++) {
         for (size_t i = 0; shown->items[g].is_hidden && i < shown->n; i++) {
@@ -73,7 +73,8 @@ static void keep_visible(struct ica_draft drafts[], const struct ica_decided_gro
     }
 }
 
-static enum ica_label_source source_of(const struct ica_draft *first, const struct ica_draft *now)
+static enum ica_label_source source_of(const struct ica_class_draft *first,
+                                       const struct ica_class_draft *now)
 {
     return !now->is_confirmed                               ? ICA_LABEL_DRAFTED
            : has_class(first) && first->group != now->group ? ICA_LABEL_CORRECTED
@@ -88,8 +89,8 @@ static bool prepare(struct ica_class_study *self, const struct ica_snapshot *sna
     const struct ica_snapshot_images *images = snapshot->images;
     struct ica_lesson *lesson = &self->lesson;
     size_t n = images->n;
-    struct ica_draft *first = ica_scratch_array(&self->memory, n, sizeof *first);
-    struct ica_draft *now = ica_scratch_array(&self->memory, n, sizeof *now);
+    struct ica_class_draft *first = ica_scratch_array(&self->memory, n, sizeof *first);
+    struct ica_class_draft *now = ica_scratch_array(&self->memory, n, sizeof *now);
     self->images = ica_scratch_array(&self->memory, n, sizeof *self->images);
     self->ids = ica_scratch_array(&self->memory, n, sizeof *self->ids);
     lesson->dim = self->vectors.dim;

@@ -18,7 +18,7 @@ struct drafting {
     struct ica_scratch *memory;
     struct ica_group_text *texts;
     struct ica_assignment *places;
-    struct ica_draft *drafts;
+    struct ica_class_draft *drafts;
 };
 
 static void put(const struct drafting *self, size_t image, int64_t class, size_t position)
@@ -47,7 +47,7 @@ static bool is_class(const struct ica_decided_group *group)
 
 /* False when out of memory. */
 static bool read_answers(const struct ica_snapshot *snapshot, size_t grouping,
-                         struct ica_draft out[])
+                         struct ica_class_draft out[])
 {
     return ica_decisions_revise_drafts(snapshot->decisions, &snapshot->groupings->items[grouping],
                                        snapshot->images->numbers, snapshot->images->n, out);
@@ -133,7 +133,7 @@ static void keep_answers(const struct drafting *self, size_t old, bool keeps_gue
 {
     const struct ica_grouping *out = &self->sorting->out;
     const struct ica_decided_groups *groups = &self->sorting->snapshot->groups[old];
-    struct ica_draft *answers = ica_scratch_array(self->memory, groups->n, sizeof *answers);
+    struct ica_class_draft *answers = ica_scratch_array(self->memory, groups->n, sizeof *answers);
     int64_t *heirs = ica_scratch_array(self->memory, groups->n_groups, sizeof *heirs);
     bool *is_heir = ica_scratch_array(self->memory, ICA_MAX_LEARNT_CLASSES, sizeof *is_heir);
     if (self->memory->failed || !read_answers(self->sorting->snapshot, old, answers)) {
@@ -164,7 +164,7 @@ static void keep_answers(const struct drafting *self, size_t old, bool keeps_gue
     }
     for (size_t g = 0; g < groups->n_groups && keeps_guesses; g++) {
         for (size_t m = 0; m < groups->items[g].n_members && heirs[g] != ICA_NO_CLUSTER; m++) {
-            const struct ica_draft *draft = &self->drafts[groups->items[g].members[m]];
+            const struct ica_class_draft *draft = &self->drafts[groups->items[g].members[m]];
             if (!draft->is_confirmed &&
                 (draft->group == ICA_NO_CLUSTER || is_heir[draft->group - self->texts[0].group])) {
                 put(self, groups->items[g].members[m], heirs[g], m);
@@ -235,8 +235,8 @@ static int64_t class_of_label(const struct drafting *self, const struct ica_clas
 
 static int compare_drafts(const void *a, const void *b)
 {
-    const struct ica_draft *left = a;
-    const struct ica_draft *right = b;
+    const struct ica_class_draft *left = a;
+    const struct ica_class_draft *right = b;
     return (left->image > right->image) - (left->image < right->image);
 }
 
@@ -254,7 +254,7 @@ static enum ica_status add_drafts(const struct drafting *self, const bool has_dr
         if (!has_draft[i]) {
             const char *label = dataset.samples[i].label;
             bool has_label = *label && !dataset.samples[i].omission;
-            self->drafts[out->n_drafts++] = (struct ica_draft){
+            self->drafts[out->n_drafts++] = (struct ica_class_draft){
                 snapshot->images->numbers[i],
                 has_label ? class_of_label(self, classes, n_classes, label) : ICA_NO_CLUSTER,
                 false};

@@ -33,10 +33,11 @@ uint32_t ica_images_stamp(const struct ica_snapshot_images *images)
 /* Categories have no draft until they are first learnt: it is what their names gave. */
 static void keep_draft(struct ica_grouping *grouping, struct ica_scratch *memory)
 {
-    struct ica_draft *drafts = ica_scratch_array(memory, grouping->n_assignments, sizeof *drafts);
+    struct ica_class_draft *drafts =
+        ica_scratch_array(memory, grouping->n_assignments, sizeof *drafts);
     for (size_t i = 0; i < grouping->n_assignments && drafts; i++) {
         const struct ica_assignment *place = &grouping->assignments[i];
-        drafts[grouping->n_drafts++] = (struct ica_draft){place->image, place->group, false};
+        drafts[grouping->n_drafts++] = (struct ica_class_draft){place->image, place->group, false};
     }
     grouping->drafts = drafts;
 }

@@ -89,20 +89,20 @@ static bool was_apart(const struct ica_snapshot *snapshot, const struct ica_edit
 
 static int by_image(const void *number, const void *draft)
 {
-    return ICA_ORDER(*(const int64_t *)number, ((const struct ica_draft *)draft)->image);
+    return ICA_ORDER(*(const int64_t *)number, ((const struct ica_class_draft *)draft)->image);
 }
 
 /* Without the draft, the next learning would unseat the heir, or forget a confirmation. Returns
  * whether `drafts` has changed. */
-static bool pass_draft(const struct ica_succession *pair, bool is_seated, struct ica_draft drafts[],
-                       size_t n)
+static bool pass_draft(const struct ica_succession *pair, bool is_seated,
+                       struct ica_class_draft drafts[], size_t n)
 {
-    const struct ica_draft *from = bsearch(&pair->image, drafts, n, sizeof *drafts, by_image);
-    struct ica_draft *to = bsearch(&pair->heir, drafts, n, sizeof *drafts, by_image);
+    const struct ica_class_draft *from = bsearch(&pair->image, drafts, n, sizeof *drafts, by_image);
+    struct ica_class_draft *to = bsearch(&pair->heir, drafts, n, sizeof *drafts, by_image);
     if (!from || !to || to->is_confirmed || !(is_seated || from->is_confirmed)) {
         return false;
     }
-    *to = (struct ica_draft){pair->heir, from->group, from->is_confirmed};
+    *to = (struct ica_class_draft){pair->heir, from->group, from->is_confirmed};
     return true;
 }
 
@@ -118,7 +118,8 @@ static enum ica_status seat_heirs(struct ica_collections *collections, const cha
         struct ica_grouping out = snapshot->groupings->items[index];
         struct ica_assignment *assignments =
             ica_scratch_array(&edited.memory, out.n_assignments, sizeof *assignments);
-        struct ica_draft *drafts = ica_scratch_array(&edited.memory, out.n_drafts, sizeof *drafts);
+        struct ica_class_draft *drafts =
+            ica_scratch_array(&edited.memory, out.n_drafts, sizeof *drafts);
         bool has_changed = false;
         status = ica_edited_groups_find(&edited, snapshot, index, err);
         for (size_t i = 0; i < out.n_assignments && !status; i++) {
