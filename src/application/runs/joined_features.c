@@ -7,48 +7,34 @@
 #include "domain/clustering/canonical_order.h"
 #include "domain/description/zero_shot/estimator.h"
 #include "domain/vectors/dot.h"
-#include "domain/vectors/principal_axes.h"
-#include "domain/vectors/row_packs.h"
+#include "domain/vectors/subspace.h"
 
 /* What counts beside SigLIP's embedding. The default model sees textures that SigLIP misses, and
  * the names' scores tell a kind from its colour or setting. Chosen with bench/scoreboard.py. */
 #define DEFAULT_MODEL_WEIGHT 0.63F
 #define NAMES_WEIGHT         0.52F
 
-#define LARGE_SET   10000
-#define N_AXES      128
-#define AXES_SAMPLE 2048
-#define AXES_ROUNDS 2
+#define N_AXES 128
 
 struct joining {
     const struct ica_run_scores *scores;
     const struct ica_weight_rows *metric;
-    size_t own_dim; /* the length of the default model's part */
-    float **axes;   /* NULL if that part is the whole embedding */
+    size_t own_dim;               /* the length of the default model's part */
+    struct ica_subspace subspace; /* without axes if that part is the whole embedding */
 };
 
-/* NULL when out of memory. */
-static float **find_axes(struct ica_run_scores *self)
+static struct ica_subspace find_subspace(struct ica_run_scores *self)
 {
     const struct ica_features *own = self->features;
-    struct ica_cosine_distance sample = {0};
     size_t *order = ica_scratch_array(&self->scratch, own->n, sizeof *order);
-    float **out = ica_scratch_matrix(&self->scratch, N_AXES, own->dim);
-    if (self->scratch.failed || ica_canonical_order(own, order, NULL) ||
-        ica_cosine_distance_init(&sample, own->embeddings, own->n, own->dim, order, NULL)) {
-        return NULL;
+    const float **rows = ica_scratch_array(&self->scratch, own->n, sizeof *rows);
+    if (!rows || ica_canonical_order(own, order, NULL)) {
+        return (struct ica_subspace){0};
     }
-    const struct ica_axes_search search = {.rows = &sample,
-                                           .n_points = own->n,
-                                           .n_sample = AXES_SAMPLE,
-                                           .n_axes = N_AXES,
-                                           .n_rounds = AXES_ROUNDS};
-    const double *axes = ica_principal_axes(&search, self->work.parallel, &self->scratch);
-    for (size_t i = 0; axes && i < search.n_axes * own->dim; i++) {
-        out[0][i] = (float)axes[i];
+    for (size_t i = 0; i < own->n; i++) {
+        rows[i] = own->embeddings + order[i] * own->dim;
     }
-    ica_cosine_distance_clear(&sample);
-    return axes ? out : NULL;
+    return ica_subspace_find(rows, own->n, own->dim, N_AXES, self->work.parallel, &self->scratch);
 }
 
 static void join_block(void *context, size_t first, size_t n, const float estimates[],
@@ -67,15 +53,16 @@ static void join_block(void *context, size_t first, size_t n, const float estima
         own[i] = features->embeddings + (first + i) * features->dim;
     }
     ica_weight_rows_apply_block(metric, siglip, n, rows, scratch);
-    const float *components = self->axes ? ica_products(own, n, (const float *const *)self->axes,
-                                                        self->own_dim, features->dim, scratch)
-                                         : own[0];
+    const float *const *parts =
+        self->subspace.axes
+            ? (const float *const *)ica_subspace_project(&self->subspace, own, n, NULL, scratch)
+            : own;
     for (size_t i = 0; i < n && !scratch->failed; i++) {
         float *out = rows[i];
         (void)ica_unit_length(out, metric->n, out);
         ica_name_scores_hash(&self->scores->scores[first + i], NAMES_WEIGHT, out + metric->n);
         out += metric->n + ICA_NAME_VECTOR_DIM;
-        (void)ica_unit_length(components + i * self->own_dim, self->own_dim, out);
+        (void)ica_unit_length(parts[i], self->own_dim, out);
         for (size_t k = 0; k < self->own_dim; k++) {
             out[k] *= DEFAULT_MODEL_WEIGHT;
         }
@@ -93,12 +80,12 @@ enum ica_status ica_run_scores_best_features(struct ica_run_scores *self,
     if (!joining.metric) {
         return ICA_OK;
     }
-    bool is_reduced = self->is_default_model && own->n > LARGE_SET;
-    joining.axes = is_reduced ? find_axes(self) : NULL;
+    bool is_reduced = self->is_default_model && own->n > ICA_LARGE_SET;
+    joining.subspace = is_reduced ? find_subspace(self) : (struct ica_subspace){0};
     joining.own_dim = is_reduced ? N_AXES : self->is_default_model ? own->dim : 0;
     size_t dim = joining.metric->n + ICA_NAME_VECTOR_DIM + joining.own_dim;
     self->joined_rows = ica_large_array_new(own->n, dim);
-    if (!self->joined_rows.numbers || (is_reduced && !joining.axes)) {
+    if (!self->joined_rows.numbers || (is_reduced && !joining.subspace.axes)) {
         return ica_error_nomem(err, "the embeddings");
     }
     self->joined = (struct ica_features){.n = own->n,
@@ -109,7 +96,7 @@ enum ica_status ica_run_scores_best_features(struct ica_run_scores *self,
                                          .for_duplicates = own};
     *out = &self->joined;
     /* Specific names are seven tenths of those scored, and groups still get them by their means. */
-    self->skips_specific_names = ica_run_scores_count_seen(self) > LARGE_SET;
+    self->skips_specific_names = ica_run_scores_count_seen(self) > ICA_LARGE_SET;
     const struct ica_scoring scoring = ica_run_scores_images(self);
     const struct ica_embedding_reader reader = {join_block, &joining};
     return ica_name_scores_compute(&scoring, &reader, self->work, ica_run_scores_take_stale(self),

@@ -129,8 +129,12 @@ static enum ica_status measure(struct arrangement *arrangement,
         return status;
     }
     centroids.is_sequence = partition->is_sequence;
-    status = ica_centroids_nearest(&centroids, partition->labels, arrangement->n_found, work,
-                                   arrangement->nearest, err);
+    if (partition->nearest) {
+        memcpy(arrangement->nearest, partition->nearest, partition->n * sizeof *partition->nearest);
+    } else {
+        status = ica_centroids_nearest(&centroids, partition->labels, arrangement->n_found, work,
+                                       arrangement->nearest, err);
+    }
     for (size_t i = 0; i < partition->n && !status; i++) {
         size_t label = (size_t)partition->labels[i];
         int32_t nearest = arrangement->nearest[i];

@@ -107,8 +107,13 @@ static int32_t nearest_candidate(const struct search *search, size_t row, const 
     const struct ica_cosine_distance *rows = search->centroids->rows;
     double square = rows->squared_norms[row];
     bool is_bounded = square >= ICA_MIN_FAST_SQUARE && square <= ICA_MAX_FAST_SQUARE;
-    double error = ica_product_error(rows->dim);
-    double bar = -HUGE_VAL;
+    float highest = -HUGE_VALF;
+    for (size_t c = 0; c < search->n_candidates; c++) {
+        bool is_other = search->labels[row] != (int32_t)c && search->centroids->sizes[c] > 0;
+        highest = is_other && products[c] > highest ? products[c] : highest;
+    }
+    double bar =
+        is_bounded ? (double)highest - 2 * ica_product_error(rows->dim) * sqrt(square) : -HUGE_VAL;
     double best = HUGE_VAL;
     int32_t nearest = ICA_NOISE;
     for (size_t c = 0; c < search->n_candidates; c++) {
@@ -119,7 +124,6 @@ static int32_t nearest_candidate(const struct search *search, size_t row, const 
         if (distance < best) {
             best = distance;
             nearest = (int32_t)c;
-            bar = is_bounded ? (1 - best - error) * sqrt(square) : bar;
         }
     }
     return nearest;

@@ -42,6 +42,8 @@ static enum ica_status assign(struct ica_partition *partition,
     }
     ica_centroids_clear(&centroids);
     free(nearest);
+    free(partition->nearest); /* the clusters have changed */
+    partition->nearest = NULL;
     return status;
 }
 

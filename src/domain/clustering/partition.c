@@ -110,6 +110,7 @@ void ica_partition_clear(struct ica_partition *partition)
     free(partition->labels);
     free(partition->probabilities);
     free(partition->outlier_scores);
+    free(partition->nearest);
     free(partition->persistence);
     free(partition->edges);
     *partition = (struct ica_partition){0};

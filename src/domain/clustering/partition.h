@@ -21,6 +21,9 @@ struct ica_partition {
     int32_t *labels;        /* owned, n: cluster, or ICA_NOISE */
     double *probabilities;  /* owned, n: strength of the membership in [0, 1]; 0 for noise */
     double *outlier_scores; /* owned, n: in [0, 1], 0 = typical */
+    /* Owned, n, or NULL if not known: each row's nearest other cluster, or ICA_NOISE. Groups that
+     * are made of noise do not count. */
+    int32_t *nearest;
     size_t n_clusters;
     double *persistence;    /* owned, n_clusters: >= 0 */
     struct ica_edge *edges; /* owned, n - 1, or NULL: the strategy's own tree, of which its clusters

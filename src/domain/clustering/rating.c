@@ -3,8 +3,10 @@
 #include "domain/clustering/rating.h"
 
 #include <math.h>
+#include <stdlib.h>
 #include <string.h>
 
+#include "base/memory.h"
 #include "base/scratch.h"
 #include "domain/clustering/centroids.h"
 
@@ -23,8 +25,9 @@ double ica_outlier_score(double similarity, double most)
 /* Fill the numbers. Receives each image's mean distance to its own cluster, and per cluster the
  * most of 1 less that, starting at 0. */
 static void rate(struct ica_partition *partition, const struct ica_centroids *centroids,
-                 const int32_t *nearest, double *own_distances, double *most)
+                 double *own_distances, double *most)
 {
+    const int32_t *nearest = partition->nearest;
     memset(partition->persistence, 0, partition->n_clusters * sizeof *partition->persistence);
     for (size_t i = 0; i < partition->n; i++) {
         int32_t label = partition->labels[i];
@@ -61,19 +64,21 @@ enum ica_status ica_rate(struct ica_partition *partition, const struct ica_cosin
     size_t n_clusters = partition->n_clusters;
     struct ica_centroids centroids = {0};
     struct ica_scratch scratch = {0};
-    int32_t *nearest = ica_scratch_array(&scratch, partition->n, sizeof *nearest);
+    free(partition->nearest);
+    partition->nearest = ica_array_new(partition->n, sizeof *partition->nearest);
     double *own_distances = ica_scratch_array(&scratch, partition->n, sizeof *own_distances);
     double *most = ica_scratch_array(&scratch, n_clusters, sizeof *most);
     enum ica_status status =
-        scratch.failed ? ica_error_nomem(err, "rating images")
-                       : ica_centroids_init(&centroids, rows, partition->labels, n_clusters, err);
+        scratch.failed || !partition->nearest
+            ? ica_error_nomem(err, "rating images")
+            : ica_centroids_init(&centroids, rows, partition->labels, n_clusters, err);
     if (!status) {
         centroids.is_sequence = partition->is_sequence;
-        status =
-            ica_centroids_nearest(&centroids, partition->labels, n_clusters, work, nearest, err);
+        status = ica_centroids_nearest(&centroids, partition->labels, n_clusters, work,
+                                       partition->nearest, err);
     }
     if (!status) {
-        rate(partition, &centroids, nearest, own_distances, most);
+        rate(partition, &centroids, own_distances, most);
     }
     ica_centroids_clear(&centroids);
     ica_scratch_clear(&scratch);

@@ -5,18 +5,23 @@
 
 #include <assert.h>
 #include <math.h>
-#include <string.h>
 
+#include "base/memory.h"
 #include "domain/vectors/dot.h"
 
 /* An axis must keep this share of its length once the earlier axes are subtracted. */
 #define LEAST_LENGTH 1e-6
+#define BAND_AXES    16 /* axes that share one pass over the sample */
 
 struct iteration {
     const struct ica_axes_search *search;
     double *mean; /* all zero unless the search is centred */
     double *axes;
-    double *next; /* the axes of the next round */
+    float **rows;    /* the sample's unit vectors, less the mean */
+    float **columns; /* the same, transposed */
+    /* Working memory, per axis: */
+    float **rounded;
+    double *components;
 };
 
 static size_t sample_row(const struct ica_axes_search *search, size_t i)
@@ -57,23 +62,44 @@ static double dot(const double a[], const double b[], size_t dim)
     return sum;
 }
 
-/* One axis, times the second moments of the sample. */
-static void turn_axis(void *context, size_t a)
+static void copy_sample(const struct iteration *self)
 {
-    const struct iteration *self = context;
     const struct ica_cosine_distance *rows = self->search->rows;
-    const double *axis = self->axes + a * rows->dim;
-    double *next = self->next + a * rows->dim;
-    double centre = dot(axis, self->mean, rows->dim);
-    double sum = 0;
-    memset(next, 0, rows->dim * sizeof *next);
     for (size_t i = 0; i < self->search->n_sample; i++) {
         size_t row = sample_row(self->search, i);
-        double factor = ica_axis_component(axis, rows, row) - centre;
-        add_row(next, rows, row, factor);
-        sum += factor;
+        double scale = unit_scale(rows, row);
+        for (size_t k = 0; k < rows->dim; k++) {
+            self->columns[k][i] = self->rows[i][k] =
+                (float)((double)rows->rows[row][k] * scale - self->mean[k]);
+        }
     }
-    add(next, self->mean, -sum, rows->dim);
+}
+
+/* The product of `n` rows of `depth` doubles and the transpose of `others`. */
+static void multiply(const double rows[], size_t n, float *const others[], size_t n_others,
+                     size_t depth, float *const rounded[], double out[])
+{
+    for (size_t i = 0; i < n; i++) {
+        for (size_t k = 0; k < depth; k++) {
+            rounded[i][k] = (float)rows[i * depth + k];
+        }
+    }
+    ica_dot_block_fast((const float *const *)rounded, n, (const float *const *)others, n_others,
+                       depth, out);
+}
+
+/* Multiply a band of the axes by the second moments of the sample. */
+static void turn_band(void *context, size_t band)
+{
+    const struct iteration *self = context;
+    size_t dim = self->search->rows->dim;
+    size_t n_sample = self->search->n_sample;
+    size_t first = band * BAND_AXES;
+    size_t n = ica_size_min(self->search->n_axes - first, BAND_AXES);
+    double *axes = self->axes + first * dim;
+    double *components = self->components + first * n_sample;
+    multiply(axes, n, self->rows, n_sample, dim, self->rounded + first, components);
+    multiply(components, n, self->columns, dim, n_sample, self->rounded + first, axes);
 }
 
 /* Gram-Schmidt, twice for the sake of rounding (Kahan: "twice is enough"). */
@@ -94,6 +120,29 @@ static void orthonormalise(double axes[], size_t n, size_t dim)
     }
 }
 
+/* False when out of memory. */
+static bool iterate(struct iteration *self, struct ica_parallel *parallel)
+{
+    struct ica_scratch scratch = {0};
+    size_t dim = self->search->rows->dim;
+    size_t n_sample = self->search->n_sample;
+    size_t n_axes = self->search->n_axes;
+    self->rows = ica_scratch_matrix(&scratch, n_sample, dim);
+    self->columns = ica_scratch_matrix(&scratch, dim, n_sample);
+    self->rounded = ica_scratch_matrix(&scratch, n_axes, ica_size_max(dim, n_sample));
+    self->components = ica_scratch_array(&scratch, n_axes, n_sample * sizeof *self->components);
+    bool has_memory = !scratch.failed;
+    if (has_memory) {
+        copy_sample(self);
+    }
+    for (size_t round = 0; round < self->search->n_rounds && has_memory; round++) {
+        ica_parallel_run(parallel, (n_axes + BAND_AXES - 1) / BAND_AXES, turn_band, self);
+        orthonormalise(self->axes, n_axes, dim);
+    }
+    ica_scratch_clear(&scratch);
+    return has_memory;
+}
+
 double *ica_principal_axes(const struct ica_axes_search *search, struct ica_parallel *parallel,
                            struct ica_scratch *scratch)
 {
@@ -101,7 +150,6 @@ double *ica_principal_axes(const struct ica_axes_search *search, struct ica_para
     struct iteration self = {.search = search};
     self.mean = ica_scratch_array(scratch, dim, sizeof *self.mean);
     self.axes = ica_scratch_array(scratch, search->n_axes, dim * sizeof *self.axes);
-    self.next = ica_scratch_array(scratch, search->n_axes, dim * sizeof *self.next);
     if (scratch->failed) {
         return NULL;
     }
@@ -114,10 +162,6 @@ double *ica_principal_axes(const struct ica_axes_search *search, struct ica_para
         add(self.axes + a * dim, self.mean, -1, dim);
     }
     orthonormalise(self.axes, search->n_axes, dim);
-    for (size_t round = 0; round < search->n_rounds; round++) {
-        ica_parallel_run(parallel, search->n_axes, turn_axis, &self);
-        memcpy(self.axes, self.next, search->n_axes * dim * sizeof *self.axes);
-        orthonormalise(self.axes, search->n_axes, dim);
-    }
-    return self.axes;
+    scratch->failed |= search->n_rounds > 0 && !iterate(&self, parallel);
+    return scratch->failed ? NULL : self.axes;
 }

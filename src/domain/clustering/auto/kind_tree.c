@@ -11,15 +11,13 @@
 #include <string.h>
 
 #include "base/memory.h"
-#include "domain/clustering/neighbours/neighbour_graph.h"
+#include "domain/clustering/auto/leaves.h"
 #include "domain/vectors/dot.h"
 
-#define N_NEIGHBOURS    15
 #define DISTANCE_OFFSET 0.3 /* keeps one close neighbour from taking all of an image's weight */
 #define CLOSE_DISTANCE  0.5 /* up to here, the second neighbour weighs as much as the first */
 #define WEIGHT_POWER    8
 #define SELF_WEIGHT     0.7 /* a leaf's self-loop, relative to the sum of its links */
-#define COPY_DISTANCE   0.1 /* near-duplicates are closer than this, after centring */
 /* Shrinks the centre as if this many zero vectors were added: the mean of a few images is their
  * subject. */
 #define CENTRE_PRIOR 10
@@ -27,7 +25,6 @@
 
 /* Sums over the images of a growing branch. It is kept at its first leaf. */
 struct part {
-    size_t vector;  /* the row of the builder's vectors that holds `sum` */
     float *sum;     /* centred vectors */
     double squares; /* their squared lengths */
     double square;  /* the squared length of `sum` */
@@ -47,9 +44,9 @@ struct builder {
     float *centre;
     double centre_square;
     struct part *parts;
-    double *tally; /* per leaf; all zero between uses */
+    double *tally;   /* per leaf; all zero between uses */
+    size_t *touched; /* the entries of the tally that are in use */
     size_t *stack;
-    size_t *numbers; /* per leaf: its number once copies are merged */
 };
 
 /* ---- Leaves ---- */
@@ -74,8 +71,9 @@ static double class_weight(const struct ica_features *features, struct ica_rows 
     return sum / (double)rows.n;
 }
 
-static void make_leaves(const struct builder *self, const struct ica_features *features,
-                        struct ica_rows rows)
+/* Make a centred vector for each distinct row, and return their number. */
+static size_t make_vectors(const struct builder *self, const struct ica_features *features,
+                           struct ica_rows rows)
 {
     float weight = (float)class_weight(features, rows);
     const float *previous = NULL;
@@ -97,83 +95,25 @@ static void make_leaves(const struct builder *self, const struct ica_features *f
         self->tree->leaves[rows.items[i]] = n - 1;
         previous = embedding;
     }
-    for (size_t leaf = 0; leaf < n; leaf++) {
-        float *vector = self->vectors + leaf * self->dim;
+    for (size_t i = 0; i < n; i++) {
         for (size_t k = 0; k < self->dim; k++) {
-            vector[k] -= self->centre[k];
+            self->vectors[i * self->dim + k] -= self->centre[k];
         }
-        self->parts[leaf] = (struct part){.vector = leaf,
-                                          .sum = vector,
-                                          .squares = ica_dot(vector, vector, self->dim),
-                                          .size = 1};
     }
-    self->tree->n_leaves = n;
+    return n;
 }
 
-/* Fill `lists`, or update them after a merge of copies. They are empty for a single leaf. */
-static enum ica_status find_neighbours(const struct builder *self, struct ica_work work,
-                                       struct ica_neighbour_lists *lists, struct ica_error *err)
+static void take_leaves(const struct builder *self, const struct ica_leaves *leaves, size_t n_rows)
 {
-    size_t n = self->tree->n_leaves;
-    struct ica_cosine_distance distances = {0};
-    const struct ica_graph_options options = {.k = ica_size_min(N_NEIGHBOURS, n - 1),
-                                              .n_homes = 4,
-                                              .max_rounds = 2,
-                                              .kernel = ica_product_kernel_best(),
-                                              .work = work,
-                                              .n_steps = n,
-                                              .total_steps = n};
-    for (size_t leaf = 0; leaf < n; leaf++) {
-        self->stack[leaf] = self->parts[leaf].vector;
-    }
-    enum ica_status status =
-        ica_cosine_distance_init(&distances, self->vectors, n, self->dim, self->stack, err);
-    if (status || n < 2) {
-        ica_neighbour_lists_clear(lists);
-    } else if (lists->n > 0) {
-        status = ica_neighbour_graph_contract(&distances, &options, self->numbers, lists, err);
-    } else {
-        status = ica_neighbour_graph(&distances, &options, lists, err);
-    }
-    for (size_t leaf = 0; leaf < lists->n; leaf++) {
-        ica_neighbours_sort(lists, leaf);
-    }
-    ica_cosine_distance_clear(&distances);
-    return status;
-}
-
-/* The shots of a burst would link only to one another, and pass for a kind. An earlier one stands
- * for each, unless another stands for that, so that no chain forms. True if there were any. */
-static bool merge_copies(const struct builder *self, const struct ica_neighbour_lists *lists,
-                         size_t n_rows)
-{
-    size_t *numbers = self->numbers;
-    size_t n = 0;
-    for (size_t leaf = 0; leaf < lists->n; leaf++) {
-        const struct ica_neighbour *near = ica_neighbours_of(lists, leaf);
-        size_t j = 0;
-        while (j < lists->k &&
-               (near[j].row > leaf || self->parts[numbers[near[j].row]].first != near[j].row)) {
-            j++;
-        }
-        /* If most neighbours are nearly as close, this is no burst but a uniform kind. */
-        if (j < lists->k && near[j].distance < COPY_DISTANCE &&
-            near[lists->k / 2].distance > 2 * COPY_DISTANCE) {
-            numbers[leaf] = numbers[near[j].row];
-        } else {
-            self->parts[n] = self->parts[leaf];
-            self->parts[n].first = leaf;
-            numbers[leaf] = n++;
-        }
-    }
-    if (n == lists->n) {
-        return false;
-    }
     for (size_t row = 0; row < n_rows; row++) {
-        self->tree->leaves[row] = numbers[self->tree->leaves[row]];
+        self->tree->leaves[row] = leaves->of[self->tree->leaves[row]];
     }
-    self->tree->n_leaves = n;
-    return true;
+    for (size_t leaf = 0; leaf < leaves->n; leaf++) {
+        float *vector = self->vectors + leaves->heads[leaf] * self->dim;
+        self->parts[leaf] =
+            (struct part){.sum = vector, .squares = ica_dot(vector, vector, self->dim), .size = 1};
+    }
+    self->tree->n_leaves = leaves->n;
 }
 
 /* ---- The graph ---- */
@@ -183,7 +123,7 @@ static void add_links(const struct builder *self, const struct ica_neighbour nea
                       size_t leaf)
 {
     const struct ica_kind_tree *tree = self->tree;
-    double weights[N_NEIGHBOURS];
+    double weights[ICA_LEAF_NEIGHBOURS];
     double total = 0;
     while (k > 0 && near[k - 1].row == ICA_NO_NEIGHBOUR) {
         k--;
@@ -309,21 +249,25 @@ static size_t nearest_part(const struct builder *self, size_t first)
 {
     const struct ica_kind_tree *tree = self->tree;
     size_t best = NONE;
+    size_t n_touched = 0;
     double highest = 0;
     for (size_t leaf = first; leaf != NONE; leaf = self->parts[leaf].next) {
         for (size_t e = tree->starts[leaf]; e < tree->starts[leaf + 1]; e++) {
             size_t other = self->parts[tree->links[e].to].first;
+            if (other == first) {
+                continue;
+            }
+            self->touched[n_touched] = other;
+            n_touched += self->tally[other] == 0;
             self->tally[other] += (double)tree->links[e].overlap / self->parts[other].size;
-            if (other != first && self->tally[other] > highest) {
+            if (self->tally[other] > highest) {
                 highest = self->tally[other];
                 best = other;
             }
         }
     }
-    for (size_t leaf = first; leaf != NONE; leaf = self->parts[leaf].next) {
-        for (size_t e = tree->starts[leaf]; e < tree->starts[leaf + 1]; e++) {
-            self->tally[self->parts[tree->links[e].to].first] = 0;
-        }
+    while (n_touched > 0) {
+        self->tally[self->touched[--n_touched]] = 0;
     }
     return best;
 }
@@ -401,7 +345,7 @@ enum ica_status ica_kind_tree_build(const struct ica_features *features, struct 
     *out = (struct ica_kind_tree){
         .leaves = ica_scratch_array(memory, n, sizeof *out->leaves),
         .starts = ica_scratch_array(memory, n + 1, sizeof *out->starts),
-        .links = ica_scratch_array(memory, 2 * n, N_NEIGHBOURS * sizeof *out->links),
+        .links = ica_scratch_array(memory, 2 * n, ICA_LEAF_NEIGHBOURS * sizeof *out->links),
         .branches = ica_scratch_array(memory, 2 * n, sizeof *out->branches)};
     size_t dim = features->dim + features->n_everyday;
     struct builder self = {.tree = out,
@@ -410,23 +354,22 @@ enum ica_status ica_kind_tree_build(const struct ica_features *features, struct 
                            .centre = ica_scratch_array(memory, dim, sizeof *self.centre),
                            .parts = ica_scratch_array(memory, n, sizeof *self.parts),
                            .tally = ica_scratch_array(memory, n, sizeof *self.tally),
-                           .stack = ica_scratch_array(memory, n, sizeof *self.stack),
-                           .numbers = ica_scratch_array(memory, n, sizeof *self.numbers)};
+                           .touched = ica_scratch_array(memory, n, sizeof *self.touched),
+                           .stack = ica_scratch_array(memory, n, sizeof *self.stack)};
     double *lengths = ica_scratch_array(memory, n, sizeof *lengths);
     if (memory->failed) {
         return ica_error_nomem(err, "the clustering");
     }
-    struct ica_neighbour_lists lists = {0};
-    make_leaves(&self, features, rows);
+    struct ica_leaves leaves;
+    size_t n_vectors = make_vectors(&self, features, rows);
     self.centre_square = ica_dot(self.centre, self.centre, dim);
-    enum ica_status status = find_neighbours(&self, work, &lists, err);
-    if (!status && merge_copies(&self, &lists, n)) {
-        status = find_neighbours(&self, work, &lists, err);
-    }
+    enum ica_status status =
+        ica_leaves_find(self.vectors, n_vectors, dim, work, memory, &leaves, err);
     if (!status) {
-        link_leaves(&self, &lists, lengths);
+        take_leaves(&self, &leaves, n);
+        link_leaves(&self, &leaves.neighbours, lengths);
         grow(&self);
     }
-    ica_neighbour_lists_clear(&lists);
+    ica_neighbour_lists_clear(&leaves.neighbours);
     return status;
 }

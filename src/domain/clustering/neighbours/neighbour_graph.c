@@ -14,11 +14,13 @@
 #include <stdlib.h>
 
 #include "base/memory.h"
+#include "domain/clustering/block_loop.h"
 #include "domain/clustering/cancellation.h"
 #include "domain/clustering/neighbours/cells.h"
 #include "domain/clustering/neighbours/list_search.h"
 
 #define SAMPLE_TASK_ROWS 48
+#define RANKED_ROWS      256
 
 static enum ica_status look(const struct ica_graph_options *options, size_t done, size_t of,
                             struct ica_error *err)
@@ -175,6 +177,42 @@ enum ica_status ica_neighbour_graph_contract(const struct ica_cosine_distance *r
     ica_neighbour_lists_clear(&old);
     const struct ica_list_search search = search_of(rows, options, lists);
     return status ? status : ica_neighbour_round(&search, &(bool){false}, err);
+}
+
+struct ranking {
+    const struct ica_cosine_distance *rows;
+    const struct ica_neighbour_lists *candidates;
+    struct ica_neighbour_lists *lists;
+};
+
+static void rank_block(void *context, size_t first, size_t n, struct ica_scratch *)
+{
+    const struct ranking *self = context;
+    for (size_t row = first; row < first + n; row++) {
+        const struct ica_neighbour *candidates = ica_neighbours_of(self->candidates, row);
+        for (size_t j = 0; j < self->candidates->k; j++) {
+            uint32_t other = candidates[j].row;
+            if (other != ICA_NO_NEIGHBOUR) {
+                (void)ica_neighbour_offer(self->lists, row, other,
+                                          ica_cosine_distance_pair(self->rows, row, other));
+            }
+        }
+        ica_neighbours_sort(self->lists, row);
+    }
+}
+
+enum ica_status ica_neighbour_graph_rank(const struct ica_cosine_distance *rows,
+                                         const struct ica_neighbour_lists *candidates, size_t k,
+                                         struct ica_parallel *parallel,
+                                         struct ica_neighbour_lists *lists, struct ica_error *err)
+{
+    const struct ica_block_loop loop = {.n_rows = candidates->n,
+                                        .block_rows = RANKED_ROWS,
+                                        .visit = rank_block,
+                                        .context = &(struct ranking){rows, candidates, lists}};
+    enum ica_status status = ica_neighbour_lists_init(lists, candidates->n, k, err);
+    return status ? status
+                  : ica_block_loop_run(&loop, (struct ica_work){.parallel = parallel}, err);
 }
 
 /* Of `n` neighbours found, those no farther than the `k`-th true one; `row` itself is none. */

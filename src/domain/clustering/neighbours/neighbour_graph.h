@@ -41,6 +41,15 @@ enum ica_status ica_neighbour_graph_contract(const struct ica_cosine_distance *r
                                              struct ica_neighbour_lists *lists,
                                              struct ica_error *err) ICA_MUST_CHECK;
 
+/* Fill the all-zero `*lists` with the `k` nearest of each row's `candidates`, sorted. The
+ * candidates may have been found by other distances. Clear the lists even after a failure.
+ * ICA_ENOMEM. */
+enum ica_status ica_neighbour_graph_rank(const struct ica_cosine_distance *rows,
+                                         const struct ica_neighbour_lists *candidates, size_t k,
+                                         struct ica_parallel *parallel,
+                                         struct ica_neighbour_lists *lists,
+                                         struct ica_error *err) ICA_MUST_CHECK;
+
 /* The share of the true nearest neighbours that sorted `lists` have, from `n_sample` of the rows,
  * drawn evenly and compared with all. A neighbour counts as true if it is no farther than the
  * farthest true one. ICA_ENOMEM. */

@@ -28,6 +28,7 @@
 #include "domain/vectors/cholesky.h"
 #include "domain/vectors/dot.h"
 #include "domain/vectors/row_packs.h"
+#include "domain/vectors/subspace.h"
 
 #define MAX_SAMPLE       1024
 #define N_NEIGHBOURS     6
@@ -35,20 +36,22 @@
 #define SEEN_GAIN        0.3  /* multiplies that weight when smoothing a real embedding */
 #define MIN_PEERS        100  /* among fewer images, even the nearest are unrelated */
 #define RIDGE            0.3
+#define N_AXES           128
 
 /* One model's embeddings, by which images are compared. */
 struct space {
     const float *const *embeddings; /* per row */
     size_t dim;
     float *centre;
+    struct ica_subspace subspace; /* shortens the keys, if it has axes */
 };
 
 /* Some rows of the set, each with a vector in SigLIP's space. */
 struct sample {
     size_t n;
     size_t *rows;
-    const float **keys; /* their embeddings in one space, centred and of length 1 */
-    float *values;      /* n x dim */
+    const float *const *keys; /* their embeddings in one space, centred and of length 1 */
+    float *values;            /* n x dim */
 };
 
 struct ica_estimator {
@@ -79,22 +82,29 @@ static int nearest_first(const void *left, const void *right)
     return (a->index > b->index) - (a->index < b->index);
 }
 
-/* The keys of `n` rows; NULL when out of memory. */
-static const float **make_keys(const struct space *space, const size_t rows[], size_t n,
-                               struct ica_scratch *scratch)
+static size_t key_dim(const struct space *space)
 {
-    float *numbers = ica_scratch_array(scratch, n, space->dim * sizeof *numbers);
-    const float **keys = ica_scratch_array(scratch, n, sizeof *keys);
-    for (size_t i = 0; i < n && !scratch->failed; i++) {
-        float *key = numbers + i * space->dim;
-        (void)ica_unit_length(space->embeddings[rows[i]], space->dim, key);
+    return space->subspace.axes ? space->subspace.n_axes : space->dim;
+}
+
+/* The keys of `n` rows; NULL when out of memory. */
+static const float *const *make_keys(const struct space *space, const size_t rows[], size_t n,
+                                     struct ica_scratch *scratch)
+{
+    float **keys = ica_scratch_matrix(scratch, n, space->dim);
+    for (size_t i = 0; i < n && keys; i++) {
+        (void)ica_unit_length(space->embeddings[rows[i]], space->dim, keys[i]);
         for (size_t k = 0; k < space->dim; k++) {
-            key[k] -= space->centre[k];
+            keys[i][k] -= space->centre[k];
         }
-        (void)ica_unit_length(key, space->dim, key);
-        keys[i] = key;
     }
-    return scratch->failed ? NULL : keys;
+    if (space->subspace.axes) {
+        keys = ica_subspace_project(&space->subspace, (const float *const *)keys, n, NULL, scratch);
+    }
+    for (size_t i = 0; i < n && keys; i++) {
+        (void)ica_unit_length(keys[i], key_dim(space), keys[i]);
+    }
+    return (const float *const *)keys;
 }
 
 static double kernel(double cosine)
@@ -107,8 +117,8 @@ static float *compare(const struct space *space, const size_t rows[], size_t n,
                       const struct sample *sample, struct ica_scratch *scratch)
 {
     n = sample->n > 0 ? n : 0;
-    return ica_products(make_keys(space, rows, n, scratch), n, sample->keys, sample->n, space->dim,
-                        scratch);
+    return ica_products(make_keys(space, rows, n, scratch), n, sample->keys, sample->n,
+                        key_dim(space), scratch);
 }
 
 /* Average `vector` with the values of its nearest neighbours. The image itself may be in the
@@ -361,6 +371,12 @@ static bool fit(struct ica_estimator *self, const size_t order[], size_t n,
     if (n_seen >= MIN_PEERS) {
         find_centre(&self->siglip, seen, n_seen, &self->scratch);
         self->peers = take_sample(self, &self->siglip, seen, n_seen, MAX_SAMPLE);
+    }
+    if (n_seen > ICA_LARGE_SET && !self->scratch.failed) {
+        struct sample *peers = &self->peers;
+        self->siglip.subspace =
+            ica_subspace_find(peers->keys, peers->n, self->dim, N_AXES, parallel, &self->scratch);
+        peers->keys = make_keys(&self->siglip, peers->rows, peers->n, &self->scratch);
     }
     for (size_t i = 0; i < self->peers.n; i++) {
         (void)ica_unit_length(self->siglip.embeddings[self->peers.rows[i]], self->dim,

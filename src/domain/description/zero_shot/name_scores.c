@@ -24,6 +24,7 @@
 #include "domain/clustering/block_loop.h"
 #include "domain/description/thresholds.h"
 #include "domain/description/zero_shot/estimator.h"
+#include "domain/description/zero_shot/shortlist.h"
 #include "domain/vectors/dot.h"
 #include "domain/vectors/row_packs.h"
 
@@ -57,6 +58,8 @@ struct job {
     const struct ica_scoring *scoring;
     struct ica_name_columns shallow;
     struct ica_name_columns everyday; /* estimates cannot tell specific names apart */
+    struct ica_shortlister
+        shortlister; /* of the everyday names; all zero unless the set is large */
     const float **preferred;
     struct ica_estimator *estimator;
     struct ica_name_scores *out;
@@ -419,7 +422,9 @@ static void score_block(const struct job *job, size_t first, size_t n, const flo
     const float *const *names = job->shallow.embeddings;
     double *logits = ica_scratch_array(scratch, job->shallow.n, sizeof *logits);
     struct cosines cosines = {
-        .everyday = ica_products(images, n, names, n_everyday, dim, scratch),
+        .everyday = job->shortlister.names
+                        ? ica_shortlister_cosines(&job->shortlister, images, n, scratch)
+                        : ica_products(images, n, names, n_everyday, dim, scratch),
         .specific = ica_products(seen, n_seen, names + n_everyday, n_specific, dim, scratch),
         .preferred = ica_products(images, n, job->preferred, n_preferred, dim, scratch)};
     for (size_t k = 0; k < n && !scratch->failed; k++) {
@@ -465,6 +470,9 @@ enum ica_status ica_name_scores_compute(const struct ica_scoring *scoring,
                       .reader = reader};
     for (size_t i = 0; i < scoring->preferred.n && job.preferred; i++) {
         job.preferred[i] = scoring->preferred.embeddings + i * tree->vocabulary->dim;
+    }
+    if (out && n > ICA_LARGE_SET && !scratch.failed) {
+        job.shortlister = ica_shortlister_new(&job.everyday, work.parallel, &scratch);
     }
     const struct ica_block_loop loop = {.n_rows = n,
                                         .block_rows = ICA_ESTIMATE_BLOCK,
