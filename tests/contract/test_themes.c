@@ -9,12 +9,14 @@
 #include "adapters/describers/concepts/vocabulary_tables.h"
 #include "adapters/stores/vector_files/precomputed_vectors.h"
 #include "domain/description/describe_groups.h"
+#include "domain/description/zero_shot/shortlist.h"
 #include "domain/events/calendar.h"
 #include "domain/result.h"
 #include "domain/themes/broad_groups.h"
 #include "domain/themes/election.h"
 #include "domain/themes/subjects.h"
 #include "domain/vectors/dot.h"
+#include "domain/vectors/row_packs.h"
 #include "support/cmocka_all.h"
 
 #define CONCEPTS     ICA_DATA_DIR "/concepts"
@@ -353,6 +355,36 @@ static void test_an_estimate_of_an_animal_needs_the_classifier(void **state)
     assert_int_equal(it.scores[0].names[0], find("monkey", ""));
     assert_int_equal(it.scores[1].names[0], find("monkey", ""));
     assert_false(tree->names[it.scores[2].names[0]].is_animal);
+}
+
+static size_t best_name(const struct ica_name_columns *names, const float cosines[])
+{
+    size_t best = 0;
+    for (size_t i = 0; i < names->n; i++) {
+        best = cosines[i] - names->biases[i] > cosines[best] - names->biases[best] ? i : best;
+    }
+    return best;
+}
+
+static void test_a_shortlist_has_the_best_name_and_its_exact_cosine(void **state)
+{
+    (void)state;
+    barely_prefer("statue", "monkey");
+    add(1, "firework", "");
+    add(1, "mountain", "");
+    const float *images[] = {it.vectors[0], it.vectors[1], it.vectors[2], it.vectors[3]};
+    struct ica_scratch scratch = {0};
+    const struct ica_name_columns names = ica_name_columns_new(tree, tree->n_everyday, &scratch);
+    const struct ica_shortlister shortlister = ica_shortlister_new(&names, NULL, &scratch);
+    const float *rough = ica_shortlister_cosines(&shortlister, images, it.n, &scratch);
+    const float *exact = ica_products(images, it.n, names.embeddings, names.n, DIM, &scratch);
+    assert_false(scratch.failed);
+    for (size_t row = 0; row < it.n; row++, rough += names.n, exact += names.n) {
+        size_t best = best_name(&names, exact);
+        assert_int_equal(best_name(&names, rough), best);
+        assert_float_equal(rough[best], exact[best], 1e-5F);
+    }
+    ica_scratch_clear(&scratch);
 }
 
 static void expect_only_with(struct ica_capture right, struct ica_capture wrong, const char *from,
@@ -775,6 +807,7 @@ int main(void)
         TEST(test_sorting_keeps_the_rest_of_a_theme_together),
         TEST(test_small_groups_pass_their_images_to_a_broader_name),
         TEST(test_scores_of_a_large_set_do_not_depend_on_the_order),
+        TEST(test_a_shortlist_has_the_best_name_and_its_exact_cosine),
         TEST(test_no_scene_repeats_its_subject),
         TEST(test_every_label_is_found_by_its_key),
         TEST(test_a_stored_text_with_two_meanings_is_read_in_its_theme),
