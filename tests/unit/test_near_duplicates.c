@@ -342,11 +342,11 @@ static void test_sketches(void **state)
         double distance;
         double product = 0;
         ica_distance_block(&rows.base, &a, 1, &b, 1, &distance);
-        for (size_t k = 0; k < ICA_SKETCH_WIDTH; k++) {
-            product += (double)sketch.values[a * ICA_SKETCH_WIDTH + k] *
-                       (double)sketch.values[b * ICA_SKETCH_WIDTH + k];
+        for (size_t k = 0; k < sketch.width; k++) {
+            product += (double)sketch.values[a * sketch.width + k] *
+                       (double)sketch.values[b * sketch.width + k];
         }
-        assert_true(1 - product - ICA_SKETCH_SLACK <= distance);
+        assert_true(1 - product <= distance);
         loss += distance - (1 - product);
     }
     assert_true(loss / (double)PAIRS < 0.02);

@@ -22,7 +22,6 @@ enum ica_status ica_principal_plane(const struct ica_cosine_distance *rows,
 {
     struct ica_scratch scratch = {0};
     const struct ica_axes_search search = {.rows = rows,
-                                           .n_points = rows->base.n,
                                            .n_sample = ica_size_min(rows->base.n, MAX_SAMPLE),
                                            .n_axes = 2,
                                            .n_rounds = PCA_ROUNDS,

@@ -27,8 +27,7 @@ struct iteration {
 static size_t sample_row(const struct ica_axes_search *search, size_t i)
 {
     assert(search->n_sample > 0);
-    size_t at = i * search->n_points / search->n_sample;
-    return search->points ? search->points[at] : at;
+    return i * search->rows->base.n / search->n_sample;
 }
 
 static double unit_scale(const struct ica_cosine_distance *rows, size_t row)

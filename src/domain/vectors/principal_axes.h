@@ -9,9 +9,7 @@
 
 struct ica_axes_search {
     const struct ica_cosine_distance *rows;
-    const size_t *points; /* the rows to sample from; NULL = the first `n_points` */
-    size_t n_points;
-    size_t n_sample; /* 1 to `n_points` */
+    size_t n_sample; /* evenly drawn rows; at least 1, and at most all */
     size_t n_axes;   /* at least 2 */
     size_t n_rounds;
     bool is_centred; /* around the sample's mean, instead of the origin */

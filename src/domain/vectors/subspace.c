@@ -30,11 +30,8 @@ struct ica_subspace ica_subspace_find(const float *const rows[], size_t n, size_
     }
     struct ica_cosine_distance sample = {0};
     scratch->failed |= !drawn || ica_cosine_distance_init_rows(&sample, drawn, n_sample, dim, NULL);
-    const struct ica_axes_search search = {.rows = &sample,
-                                           .n_points = n_sample,
-                                           .n_sample = n_sample,
-                                           .n_axes = n_axes,
-                                           .n_rounds = N_ROUNDS};
+    const struct ica_axes_search search = {
+        .rows = &sample, .n_sample = n_sample, .n_axes = n_axes, .n_rounds = N_ROUNDS};
     const double *found = ica_principal_axes(&search, parallel, scratch);
     float **axes = ica_scratch_matrix(scratch, n_axes, dim);
     for (size_t i = 0; axes && i < n_axes * dim; i++) {

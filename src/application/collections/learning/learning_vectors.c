@@ -55,8 +55,7 @@ static bool find_axes(struct projection *self, struct ica_scratch *scratch)
     if (ica_cosine_distance_init(&sample, self->axes[0], n, self->dim, NULL, NULL)) {
         return false;
     }
-    const struct ica_axes_search search = {
-        .rows = &sample, .n_points = n, .n_sample = n, .n_axes = n};
+    const struct ica_axes_search search = {.rows = &sample, .n_sample = n, .n_axes = n};
     const double *axes = ica_principal_axes(&search, NULL, scratch);
     for (size_t i = 0; axes && i < n * self->dim; i++) {
         self->axes[0][i] = (float)axes[i];

@@ -49,6 +49,7 @@ struct search {
     double threshold;
     const struct ica_pair_check *check; /* may be NULL */
     size_t n_checks;                    /* of a row with the rows of a block, at most */
+    const struct ica_product_kernel *kernel;
     struct ica_work work;
     struct ica_disjoint_sets *sets;
     struct ica_row_blocks blocks;
@@ -62,6 +63,7 @@ struct rows_of_two {
     size_t roots[2 * BLOCK]; /* in the sets before the wave */
     uint8_t parents[2 * BLOCK];
     size_t n;
+    const float *products; /* of the sketches: a row for each of block a */
 };
 
 static void collect(const struct search *s, size_t block, struct rows_of_two *two)
@@ -114,14 +116,9 @@ static size_t find_candidates(const struct search *s, const struct block_pair *p
                               const struct rows_of_two *two, size_t i, size_t first_b,
                               uint8_t candidates[BLOCK])
 {
-    const float least = (float)(1 - s->threshold - 2 * ICA_SKETCH_SLACK);
-    float products[BLOCK];
+    const float least = (float)(1 - s->threshold);
+    const float *products = two->products + i * BLOCK;
     size_t n = 0;
-    const struct ica_row_blocks *blocks = &s->blocks;
-    ica_sketch_multiply(blocks->values + blocks->offsets[pair->a] + i,
-                        ica_row_blocks_stride(blocks, pair->a),
-                        blocks->values + blocks->offsets[pair->b],
-                        ica_row_blocks_stride(blocks, pair->b), products);
     for (size_t j = pair->a == pair->b ? i + 1 : 0; j < two->n - first_b; j++) {
         if (products[j] >= least && !are_joined(two, i, first_b + j)) {
             candidates[n++] = (uint8_t)(first_b + j);
@@ -176,6 +173,9 @@ static void look_at_strip(const struct search *s, struct block_pair *pair, struc
                             bounds);
     }
     for (size_t r = 0; r < n_rows; r++) {
+        if (counts[r] == 0) {
+            continue;
+        }
         size_t columns[BLOCK];
         double *own = bounds + r * n_b;
         for (size_t k = 0; k < counts[r]; k++) {
@@ -199,7 +199,11 @@ static void look_at_pair(void *context, size_t task)
 {
     const struct search *s = context;
     struct block_pair *pair = s->pairs + task;
-    struct rows_of_two two = {0};
+    const struct ica_row_packs *packs = &s->blocks.packs;
+    alignas(ICA_PACK_ALIGNMENT) float products[BLOCK * BLOCK];
+    s->kernel->multiply(ica_row_packs_at(packs, pair->a), ica_row_packs_at(packs, pair->b),
+                        packs->depth, products);
+    struct rows_of_two two = {.products = products};
     collect(s, pair->a, &two);
     size_t n_a = two.n;
     size_t first_b = 0;
@@ -284,6 +288,7 @@ enum ica_status ica_close_pairs_join(const struct ica_cosine_distance *rows, con
         .points = points,
         .threshold = threshold,
         .check = check,
+        .kernel = ica_product_kernel_best(),
         .work = work,
         .sets = sets,
         .pairs = ica_array_new(WAVE, sizeof *s.pairs),

@@ -11,7 +11,7 @@
 #include "domain/clustering/cancellation.h"
 #include "domain/clustering/index_sort.h"
 
-#define WIDTH  ICA_SKETCH_WIDTH
+#define WIDTH  ICA_SKETCH_MIN_AXES
 #define RANDOM 8 /* of so many columns, one is chosen at random */
 
 struct divider {
@@ -30,7 +30,7 @@ static struct ica_row_box bounding_box(const struct divider *d, size_t begin, si
         box.high[k] = -HUGE_VALF;
     }
     for (size_t i = begin; i < end; i++) {
-        const float *sketch = d->sketch->values + d->blocks->points[i] * WIDTH;
+        const float *sketch = d->sketch->values + d->blocks->points[i] * d->sketch->width;
         for (size_t k = 0; k < WIDTH; k++) {
             box.low[k] = sketch[k] < box.low[k] ? sketch[k] : box.low[k];
             box.high[k] = sketch[k] > box.high[k] ? sketch[k] : box.high[k];
@@ -39,11 +39,16 @@ static struct ica_row_box bounding_box(const struct divider *d, size_t begin, si
     return box;
 }
 
-static int compare_column(const void *column, size_t a, size_t b)
+struct column {
+    const float *values;
+    size_t stride;
+};
+
+static int compare_column(const void *context, size_t a, size_t b)
 {
-    const float *values = column;
-    float x = values[a * WIDTH];
-    float y = values[b * WIDTH];
+    const struct column *column = context;
+    float x = column->values[a * column->stride];
+    float y = column->values[b * column->stride];
     return (x > y) - (x < y);
 }
 
@@ -88,42 +93,28 @@ static enum ica_status divide(struct divider *d, size_t begin, size_t end, struc
         blocks->begins[blocks->n_blocks++] = begin;
         return ICA_OK;
     }
-    if (!ica_index_sort(blocks->points + begin, end - begin, compare_column,
-                        d->sketch->values + wide_column(&box, next_rank(d)))) {
+    const struct column column = {d->sketch->values + wide_column(&box, next_rank(d)),
+                                  d->sketch->width};
+    if (!ica_index_sort(blocks->points + begin, end - begin, compare_column, &column)) {
         return ica_error_nomem(err, "dividing images");
     }
-    size_t middle = begin + (end - begin) / 2;
+    size_t middle = begin + ica_pack_count(end - begin) / 2 * ICA_ROW_BLOCK;
     enum ica_status status = ica_clustering_look(d->monitor, d->n_rows, d->n_rows, err);
     status = status ? status : divide(d, begin, middle, err);
     return status ? status : divide(d, middle, end, err);
 }
 
-size_t ica_row_blocks_stride(const struct ica_row_blocks *blocks, size_t block)
+static enum ica_status pack(struct ica_row_blocks *blocks, const struct ica_sketch *sketch,
+                            struct ica_error *err)
 {
-    size_t size = blocks->begins[block + 1] - blocks->begins[block];
-    return (size + ICA_SKETCH_LANES - 1) / ICA_SKETCH_LANES * ICA_SKETCH_LANES;
-}
-
-static enum ica_status lay_out(struct ica_row_blocks *blocks, const struct ica_sketch *sketch,
-                               struct ica_error *err)
-{
-    size_t offset = 0;
-    for (size_t b = 0; b < blocks->n_blocks; b++) {
-        blocks->offsets[b] = offset;
-        offset += ica_row_blocks_stride(blocks, b) * WIDTH;
-    }
-    blocks->values = ica_array_new(offset, sizeof *blocks->values);
-    if (!blocks->values) {
+    blocks->packs = ica_row_packs_new(blocks->n_blocks, sketch->width, &blocks->memory);
+    if (blocks->memory.failed) {
         return ica_error_nomem(err, "dividing images");
     }
-    for (size_t b = 0; b < blocks->n_blocks; b++) {
-        size_t stride = ica_row_blocks_stride(blocks, b);
-        for (size_t i = blocks->begins[b]; i < blocks->begins[b + 1]; i++) {
-            float *to = blocks->values + blocks->offsets[b] + (i - blocks->begins[b]);
-            const float *from = sketch->values + blocks->points[i] * WIDTH;
-            for (size_t k = 0; k < WIDTH; k++) {
-                to[k * stride] = from[k];
-            }
+    for (size_t i = 0; i < sketch->n; i++) {
+        float *to = ica_row_packs_at(&blocks->packs, i / ICA_ROW_BLOCK) + i % ICA_ROW_BLOCK;
+        for (size_t k = 0; k < sketch->width; k++) {
+            to[k * ICA_PACK_ROWS] = sketch->values[blocks->points[i] * sketch->width + k];
         }
     }
     return ICA_OK;
@@ -134,12 +125,12 @@ enum ica_status ica_row_blocks_init(struct ica_row_blocks *blocks, const struct 
                                     struct ica_error *err)
 {
     size_t n = sketch->n;
-    size_t most = n / (ICA_ROW_BLOCK / 2) + 1; /* halving leaves half a block at least */
+    size_t n_blocks = ica_pack_count(n);
     *blocks = (struct ica_row_blocks){
         .points = ica_array_new(n, sizeof *blocks->points),
-        .begins = ica_array_new(most + 1, sizeof *blocks->begins),
-        .offsets = ica_array_new(most, sizeof *blocks->offsets),
-        .boxes = ica_array_new(most, sizeof *blocks->boxes),
+        .begins = ica_array_new(n_blocks + 1, sizeof *blocks->begins),
+        .error = sketch->error,
+        .boxes = ica_array_new(n_blocks, sizeof *blocks->boxes),
     };
     struct divider divider = {
         .blocks = blocks,
@@ -149,14 +140,14 @@ enum ica_status ica_row_blocks_init(struct ica_row_blocks *blocks, const struct 
         .state = seed * UINT64_C(0x9E3779B97F4A7C15),
     };
     enum ica_status status;
-    if (!blocks->points || !blocks->begins || !blocks->offsets || !blocks->boxes) {
+    if (!blocks->points || !blocks->begins || !blocks->boxes) {
         status = ica_error_nomem(err, "dividing images");
     } else {
         ica_index_fill(blocks->points, n);
         status = divide(&divider, 0, n, err);
         blocks->begins[blocks->n_blocks] = n;
     }
-    status = status ? status : lay_out(blocks, sketch, err);
+    status = status ? status : pack(blocks, sketch, err);
     if (status) {
         ica_row_blocks_clear(blocks);
     }
@@ -168,7 +159,8 @@ bool ica_row_blocks_near(const struct ica_row_blocks *blocks, size_t a, size_t b
 {
     const struct ica_row_box *x = blocks->boxes + a;
     const struct ica_row_box *y = blocks->boxes + b;
-    const float most = (float)(2 * (threshold + 2 * ICA_SKETCH_SLACK));
+    double length = sqrt(2 * threshold) + 2 * blocks->error;
+    const float most = (float)(length * length);
     float sum = 0;
     for (size_t k = 0; k < WIDTH && sum <= most; k++) {
         float gap = fmaxf(0, fmaxf(x->low[k] - y->high[k], y->low[k] - x->high[k]));
@@ -181,8 +173,7 @@ void ica_row_blocks_clear(struct ica_row_blocks *blocks)
 {
     free(blocks->points);
     free(blocks->begins);
-    free(blocks->offsets);
-    free(blocks->values);
+    ica_scratch_clear(&blocks->memory);
     free(blocks->boxes);
     *blocks = (struct ica_row_blocks){0};
 }

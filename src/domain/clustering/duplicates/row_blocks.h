@@ -9,34 +9,33 @@
 #include "base/error.h"
 #include "base/parallel.h"
 #include "domain/clustering/duplicates/sketch.h"
+#include "domain/vectors/row_packs.h"
 
-#define ICA_ROW_BLOCK 64 /* rows, at most */
+#define ICA_ROW_BLOCK ICA_PACK_ROWS /* rows; the last block may have fewer */
 
-/* The bounding box of a block's sketches. */
+/* The bounding box of the first components of a block's sketches. */
 struct ica_row_box {
-    float low[ICA_SKETCH_WIDTH];
-    float high[ICA_SKETCH_WIDTH];
+    float low[ICA_SKETCH_MIN_AXES];
+    float high[ICA_SKETCH_MIN_AXES];
 };
 
 /* Starts all zero. */
 struct ica_row_blocks {
-    size_t *points;  /* owned: all sketch indices, block after block */
-    size_t n_blocks; /* similar blocks are adjacent */
-    size_t *begins;  /* owned, n_blocks + 1: offsets into `points` */
-    size_t *offsets; /* owned, per block: offset into `values` */
-    float *values;   /* owned: each block's sketches, laid out for ica_sketch_multiply() */
-    struct ica_row_box *boxes; /* owned, per block */
+    size_t *points;             /* owned: all sketch indices, block after block */
+    size_t n_blocks;            /* similar blocks are adjacent */
+    size_t *begins;             /* owned, n_blocks + 1: offsets into `points` */
+    struct ica_row_packs packs; /* per block: its sketches */
+    struct ica_scratch memory;  /* of the packs */
+    double error;               /* that of the sketches */
+    struct ica_row_box *boxes;  /* owned, per block */
 };
 
-/* Divide the rows, n >= 1, at the median of the column in which they differ most. A non-zero `seed`
- * picks among the top such columns. Reports progress as `n_rows` of `n_rows`. Fails with
+/* Divide the rows, n >= 1, near the median of the column in which they differ most. A non-zero
+ * `seed` picks among the top such columns. Reports progress as `n_rows` of `n_rows`. Fails with
  * ICA_ECANCELLED or ICA_ENOMEM; `*blocks` is then empty. */
 enum ica_status ica_row_blocks_init(struct ica_row_blocks *blocks, const struct ica_sketch *sketch,
                                     unsigned seed, const struct ica_monitor *monitor, size_t n_rows,
                                     struct ica_error *err) ICA_MUST_CHECK;
-
-/* The step in `values` from one dimension of the block's sketches to the next. */
-size_t ica_row_blocks_stride(const struct ica_row_blocks *blocks, size_t block);
 
 /* Whether the boxes of two blocks are close enough to hold rows within that cosine distance. */
 bool ica_row_blocks_near(const struct ica_row_blocks *blocks, size_t a, size_t b, double threshold);

@@ -10,39 +10,57 @@
 #include <string.h>
 
 #include "base/memory.h"
-#include "base/vector_units.h"
-#include "domain/vectors/principal_axes.h"
+#include "domain/clustering/block_loop.h"
+#include "domain/vectors/dot.h"
+#include "domain/vectors/row_packs.h"
+#include "domain/vectors/subspace.h"
 
-#define AXES        (ICA_SKETCH_WIDTH - 1)
-#define FEW_ROWS    1024
-#define MAX_SAMPLE  512
-#define MAX_ROUNDS  3
-#define ROWS_A_TASK 256
+#define FEW_ROWS 1024
+/* More axes rule out more pairs, but take longer to find and to multiply. There is one for this
+ * many rows, and at most one for this many numbers of a row. */
+#define ROWS_PER_AXIS    64
+#define NUMBERS_PER_AXIS 7
+/* Errors of e in two rows' components lower their product, and each squared rest, by less than 3 e.
+ * Adding 6 e to the squared rests makes up for both. */
+#define ERRORS_IN_REST 6
 
-struct axes {
+struct sketching {
     const struct ica_cosine_distance *rows;
     const size_t *points;
-    const double *axes; /* AXES x dim, or NULL */
+    struct ica_subspace subspace; /* without axes for few rows, of which all is then rest */
     struct ica_sketch *sketch;
 };
 
-/* Without axes, all of a row is rest: 1. */
-static void sketch_rows(void *context, size_t task)
+static void project_pack(const struct sketching *self, size_t first, size_t n, float out[],
+                         struct ica_scratch *scratch)
 {
-    const struct axes *axes = context;
-    size_t dim = axes->rows->dim;
-    size_t first = task * ROWS_A_TASK;
-    size_t end = ica_size_min(axes->sketch->n, first + ROWS_A_TASK);
-    for (size_t i = first; i < end; i++) {
-        size_t point = axes->points[i];
-        float *values = axes->sketch->values + i * ICA_SKETCH_WIDTH;
-        double rest = 1;
-        for (size_t a = 0; axes->axes && a < AXES; a++) {
-            double value = ica_axis_component(axes->axes + a * dim, axes->rows, point);
-            values[a] = (float)value;
-            rest -= value * value;
-        }
-        values[AXES] = (float)sqrt(fmax(0, rest));
+    const struct ica_product_kernel *kernel = ica_product_kernel_best();
+    const struct ica_row_packs pack = ica_row_packs_new(1, self->rows->dim, scratch);
+    uint32_t which[ICA_PACK_ROWS];
+    for (size_t i = 0; i < n; i++) {
+        which[i] = (uint32_t)self->points[first + i];
+    }
+    if (!scratch->failed) {
+        ica_row_pack_fill(kernel, self->rows, which, n, pack.first);
+        kernel->stream(pack.first, n, self->subspace.axes, self->subspace.n_axes, self->rows->dim,
+                       out);
+    }
+}
+
+static void sketch_pack(void *context, size_t first, size_t n, struct ica_scratch *scratch)
+{
+    const struct sketching *self = context;
+    const struct ica_sketch *sketch = self->sketch;
+    size_t n_axes = sketch->width - 1;
+    float *components = ica_scratch_array(scratch, n, n_axes * sizeof *components);
+    if (self->subspace.axes) {
+        project_pack(self, first, n, components, scratch);
+    }
+    for (size_t i = 0; i < n && !scratch->failed; i++) {
+        float *values = sketch->values + (first + i) * sketch->width;
+        memcpy(values, components + i * n_axes, n_axes * sizeof *values);
+        double rest = fmax(0, 1 - ica_dot(values, values, n_axes));
+        values[n_axes] = (float)sqrt(rest + ERRORS_IN_REST * sketch->error);
     }
 }
 
@@ -50,75 +68,34 @@ enum ica_status ica_sketch_init(struct ica_sketch *sketch, const struct ica_cosi
                                 const size_t *points, size_t n, struct ica_parallel *parallel,
                                 struct ica_error *err)
 {
+    size_t n_axes = ica_size_max(ICA_SKETCH_MIN_AXES,
+                                 ica_size_min(n / ROWS_PER_AXIS, rows->dim / NUMBERS_PER_AXIS));
     *sketch = (struct ica_sketch){
         .n = n,
-        .values = ica_array_new(n, ICA_SKETCH_WIDTH * sizeof *sketch->values),
+        .width = n_axes + 1,
+        .values = ica_array_new(n, (n_axes + 1) * sizeof *sketch->values),
+        .error = sqrt((double)n_axes) * ica_product_error(ica_size_max(rows->dim, n_axes)),
     };
     struct ica_scratch scratch = {0};
-    const struct ica_axes_search search = {.rows = rows,
-                                           .points = points,
-                                           .n_points = n,
-                                           .n_sample = MAX_SAMPLE,
-                                           .n_axes = AXES,
-                                           .n_rounds = MAX_ROUNDS};
-    struct axes axes = {rows, points,
-                        n > FEW_ROWS ? ica_principal_axes(&search, parallel, &scratch) : NULL,
-                        sketch};
-    enum ica_status status = ICA_OK;
-    if (!sketch->values || scratch.failed) {
+    struct sketching self = {.rows = rows, .points = points, .sketch = sketch};
+    const float **vectors = ica_scratch_array(&scratch, n, sizeof *vectors);
+    for (size_t i = 0; i < n && vectors; i++) {
+        vectors[i] = rows->rows[points[i]];
+    }
+    if (vectors && n > FEW_ROWS) {
+        self.subspace = ica_subspace_find(vectors, n, rows->dim, n_axes, parallel, &scratch);
+    }
+    const struct ica_block_loop loop = {
+        .n_rows = n, .block_rows = ICA_PACK_ROWS, .visit = sketch_pack, .context = &self};
+    enum ica_status status =
+        !sketch->values || scratch.failed
+            ? ica_error_nomem(err, "sketches of images")
+            : ica_block_loop_run(&loop, (struct ica_work){.parallel = parallel}, err);
+    if (status) {
         ica_sketch_clear(sketch);
-        status = ica_error_nomem(err, "sketches of images");
-    } else {
-        ica_parallel_run(parallel, (n + ROWS_A_TASK - 1) / ROWS_A_TASK, sketch_rows, &axes);
     }
     ica_scratch_clear(&scratch);
     return status;
-}
-
-#define LANES ICA_SKETCH_LANES
-
-typedef float lanes __attribute__((vector_size(LANES * sizeof(float))));
-
-#define INLINE static inline __attribute__((always_inline))
-
-INLINE void multiply_add(lanes *sum, const float *columns, float factor)
-{
-    lanes values;
-    memcpy(&values, columns, sizeof values);
-    *sum += values * factor;
-}
-
-/* Four times LANES columns at a time: sums that stay in registers only as variables of their own.
- */
-EVERY_VECTOR_UNIT
-void ica_sketch_multiply(const float *row, size_t row_stride, const float *columns,
-                         size_t n_columns, float *products)
-{
-    size_t c = 0;
-    for (; c + 4 * LANES <= n_columns; c += 4 * LANES) {
-        lanes sum_0 = {0};
-        lanes sum_1 = {0};
-        lanes sum_2 = {0};
-        lanes sum_3 = {0};
-        for (size_t k = 0; k < ICA_SKETCH_WIDTH; k++) {
-            const float *values = columns + k * n_columns + c;
-            multiply_add(&sum_0, values, row[k * row_stride]);
-            multiply_add(&sum_1, values + LANES, row[k * row_stride]);
-            multiply_add(&sum_2, values + 2 * LANES, row[k * row_stride]);
-            multiply_add(&sum_3, values + 3 * LANES, row[k * row_stride]);
-        }
-        memcpy(products + c, &sum_0, sizeof sum_0);
-        memcpy(products + c + LANES, &sum_1, sizeof sum_1);
-        memcpy(products + c + 2 * LANES, &sum_2, sizeof sum_2);
-        memcpy(products + c + 3 * LANES, &sum_3, sizeof sum_3);
-    }
-    for (; c < n_columns; c += LANES) {
-        lanes sum = {0};
-        for (size_t k = 0; k < ICA_SKETCH_WIDTH; k++) {
-            multiply_add(&sum, columns + k * n_columns + c, row[k * row_stride]);
-        }
-        memcpy(products + c, &sum, sizeof sum);
-    }
 }
 
 void ica_sketch_clear(struct ica_sketch *sketch)
