@@ -55,7 +55,7 @@ static void join_block(void *context, size_t first, size_t n, const float estima
     ica_weight_rows_apply_block(metric, siglip, n, rows, scratch);
     const float *const *parts =
         self->subspace.axes
-            ? (const float *const *)ica_subspace_project(&self->subspace, own, n, NULL, scratch)
+            ? (const float *const *)ica_subspace_project(&self->subspace, own, n, scratch)
             : own;
     for (size_t i = 0; i < n && !scratch->failed; i++) {
         float *out = rows[i];

@@ -22,8 +22,8 @@ struct ica_subspace ica_subspace_find(const float *const rows[], size_t n, size_
                                       struct ica_scratch *scratch);
 
 /* The short form of each row, or NULL if `scratch` fails. They lie end to end, and none depends on
- * the other rows. `parallel` may be NULL. */
+ * the other rows. */
 float **ica_subspace_project(const struct ica_subspace *self, const float *const rows[], size_t n,
-                             struct ica_parallel *parallel, struct ica_scratch *scratch);
+                             struct ica_scratch *scratch);
 
 #endif

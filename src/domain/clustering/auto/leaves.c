@@ -4,8 +4,12 @@
 #include "domain/clustering/auto/leaves.h"
 
 #include <math.h>
+#include <string.h>
 
+#include "base/large_array.h"
 #include "base/memory.h"
+#include "domain/clustering/block_loop.h"
+#include "domain/clustering/index_sort.h"
 #include "domain/clustering/neighbours/neighbour_graph.h"
 #include "domain/vectors/subspace.h"
 
@@ -27,25 +31,54 @@ struct search {
     struct matrix whole;
     struct matrix searched; /* the same, or its principal components */
     bool is_reduced;
+    struct ica_large_array components;
     struct ica_cosine_distance distances; /* between the leaves' whole vectors */
     struct ica_neighbour_lists candidates;
 };
 
-static struct matrix reduce(struct matrix whole, size_t n, struct ica_parallel *parallel,
-                            struct ica_scratch *scratch)
+struct reduction {
+    struct ica_subspace subspace;
+    const float **rows;
+    float *components;
+};
+
+static void reduce_block(void *context, size_t first, size_t n, struct ica_scratch *scratch)
 {
-    const float **rows = ica_scratch_array(scratch, n, sizeof *rows);
-    if (!rows) {
-        return (struct matrix){0};
+    const struct reduction *self = context;
+    size_t n_axes = self->subspace.n_axes;
+    float **components = ica_subspace_project(&self->subspace, self->rows + first, n, scratch);
+    if (components) {
+        memcpy(self->components + first * n_axes, components[0], n * n_axes * sizeof(float));
     }
-    for (size_t i = 0; i < n; i++) {
-        rows[i] = whole.numbers + i * whole.dim;
+}
+
+/* Search by the principal components, instead of the whole vectors. */
+static enum ica_status reduce(struct search *self, struct ica_error *err)
+{
+    size_t n = self->leaves->n;
+    size_t dim = self->whole.dim;
+    struct ica_scratch scratch = {0};
+    self->components = ica_large_array_new(n, dim / REDUCTION);
+    self->searched = (struct matrix){self->components.numbers, dim / REDUCTION};
+    struct reduction reduction = {.rows = ica_scratch_array(&scratch, n, sizeof *reduction.rows),
+                                  .components = self->components.numbers};
+    if (reduction.rows) {
+        for (size_t i = 0; i < n; i++) {
+            reduction.rows[i] = self->whole.numbers + i * dim;
+        }
+        reduction.subspace = ica_subspace_find(reduction.rows, n, dim, self->searched.dim,
+                                               self->work.parallel, &scratch);
     }
-    size_t n_axes = whole.dim / REDUCTION;
-    const struct ica_subspace subspace =
-        ica_subspace_find(rows, n, whole.dim, n_axes, parallel, scratch);
-    float **components = ica_subspace_project(&subspace, rows, n, parallel, scratch);
-    return (struct matrix){components ? components[0] : NULL, n_axes};
+    const struct ica_block_loop loop = {.n_rows = n,
+                                        .block_rows = ICA_PACK_ROWS,
+                                        .visit = reduce_block,
+                                        .context = &reduction,
+                                        .total_steps = n};
+    enum ica_status status = scratch.failed || !reduction.components
+                                 ? ica_error_nomem(err, "the clustering")
+                                 : ica_block_loop_run(&loop, self->work, err);
+    ica_scratch_clear(&scratch);
+    return status;
 }
 
 static enum ica_status measure(const struct ica_leaves *leaves, struct matrix matrix,
@@ -138,22 +171,22 @@ enum ica_status ica_leaves_find(const float vectors[], size_t n, size_t dim, str
     *out = (struct ica_leaves){.n = n,
                                .of = ica_scratch_array(memory, n, sizeof *out->of),
                                .heads = ica_scratch_array(memory, n, sizeof *out->heads)};
-    struct ica_scratch scratch = {0};
+    if (memory->failed) {
+        return ica_error_nomem(err, "the clustering");
+    }
+    ica_index_fill(out->of, n);
+    ica_index_fill(out->heads, n);
     struct search self = {.leaves = out,
                           .work = work,
                           .whole = {vectors, dim},
+                          .searched = {vectors, dim},
                           .is_reduced = n > ICA_LARGE_SET && dim / REDUCTION >= MIN_AXES};
-    self.searched = self.is_reduced ? reduce(self.whole, n, work.parallel, &scratch) : self.whole;
-    enum ica_status status =
-        memory->failed || scratch.failed ? ica_error_nomem(err, "the clustering") : ICA_OK;
-    for (size_t i = 0; i < n && !status; i++) {
-        out->of[i] = out->heads[i] = i;
-    }
+    enum ica_status status = self.is_reduced ? reduce(&self, err) : ICA_OK;
     if (!status && n > 1) {
         status = run_search(&self, err);
     }
     ica_cosine_distance_clear(&self.distances);
     ica_neighbour_lists_clear(&self.candidates);
-    ica_scratch_clear(&scratch);
+    ica_large_array_clear(&self.components);
     return status;
 }

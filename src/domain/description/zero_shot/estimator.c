@@ -36,7 +36,7 @@
 #define SEEN_GAIN        0.3  /* multiplies that weight when smoothing a real embedding */
 #define MIN_PEERS        100  /* among fewer images, even the nearest are unrelated */
 #define RIDGE            0.3
-#define N_AXES           128
+#define N_AXES           128 /* of the peers' keys, if SigLIP has seen a large set */
 
 /* One model's embeddings, by which images are compared. */
 struct space {
@@ -99,7 +99,7 @@ static const float *const *make_keys(const struct space *space, const size_t row
         }
     }
     if (space->subspace.axes) {
-        keys = ica_subspace_project(&space->subspace, (const float *const *)keys, n, NULL, scratch);
+        keys = ica_subspace_project(&space->subspace, (const float *const *)keys, n, scratch);
     }
     for (size_t i = 0; i < n && keys; i++) {
         (void)ica_unit_length(keys[i], key_dim(space), keys[i]);

@@ -57,9 +57,8 @@ struct candidate {
 struct job {
     const struct ica_scoring *scoring;
     struct ica_name_columns shallow;
-    struct ica_name_columns everyday; /* estimates cannot tell specific names apart */
-    struct ica_shortlister
-        shortlister; /* of the everyday names; all zero unless the set is large */
+    struct ica_name_columns everyday;   /* estimates cannot tell specific names apart */
+    struct ica_shortlister shortlister; /* of the everyday names, if the set is large */
     const float **preferred;
     struct ica_estimator *estimator;
     struct ica_name_scores *out;

@@ -29,7 +29,7 @@ struct ica_shortlister ica_shortlister_new(const struct ica_name_columns *names,
     return (struct ica_shortlister){.names = names,
                                     .subspace = subspace,
                                     .components = (const float *const *)ica_subspace_project(
-                                        &subspace, names->embeddings, names->n, parallel, scratch)};
+                                        &subspace, names->embeddings, names->n, scratch)};
 }
 
 static void correct_best(const struct ica_name_columns *names, const float *image,
@@ -61,7 +61,7 @@ float *ica_shortlister_cosines(const struct ica_shortlister *self, const float *
         .names = ica_scratch_array(scratch, n_names, sizeof *list.names),
         .embeddings = ica_scratch_array(scratch, n_names, sizeof *list.embeddings),
         .cosines = ica_scratch_array(scratch, n_names, sizeof *list.cosines)};
-    float **components = ica_subspace_project(&self->subspace, images, n, NULL, scratch);
+    float **components = ica_subspace_project(&self->subspace, images, n, scratch);
     float *cosines = ica_products((const float *const *)components, n, self->components, n_names,
                                   N_AXES, scratch);
     for (size_t i = 0; i < n && cosines; i++) {
