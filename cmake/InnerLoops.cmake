@@ -20,8 +20,7 @@ set(inner_loops
   domain/vectors/cholesky.c
   domain/vectors/dot.c)
 set_source_files_properties(${inner_loops} domain/clustering/auto/kind_tree.c
-  domain/description/zero_shot/estimator.c domain/description/zero_shot/name_scores.c
-  domain/description/zero_shot/shortlist.c domain/themes/broad_groups.c
+  domain/description/zero_shot/estimator.c domain/description/zero_shot/name_scores.c domain/themes/broad_groups.c
   PROPERTIES COMPILE_OPTIONS -O3) # vectorised in every preset
 
 if(ICA_SANITIZE MATCHES address) # ASan, but not UBSan, stays: it catches wrong lengths from this file's many callers.

@@ -11,7 +11,7 @@
 #define ICA_LARGE_SET 10000
 
 struct ica_subspace {
-    size_t dim; /* of a long row */
+    size_t dim; /* the length of a row before it is shortened */
     size_t n_axes;
     const float *const *axes; /* NULL if `scratch` has failed */
 };

@@ -13,8 +13,8 @@
 #include "domain/clustering/neighbours/neighbour_graph.h"
 #include "domain/vectors/subspace.h"
 
-#define REDUCTION     5 /* numbers of a whole vector per principal component */
-#define MIN_AXES      64
+#define REDUCTION     5  /* numbers of a whole vector per principal component */
+#define MIN_AXES      64 /* vectors that would keep fewer components are searched whole */
 #define N_CANDIDATES  (2 * ICA_LEAF_NEIGHBOURS)
 #define N_HOMES       4
 #define MAX_ROUNDS    2

@@ -63,7 +63,7 @@ struct rows_of_two {
     size_t roots[2 * BLOCK]; /* in the sets before the wave */
     uint8_t parents[2 * BLOCK];
     size_t n;
-    const float *products; /* of the sketches: a row for each of block a */
+    const float *products; /* the sketches' dot products, BLOCK for each row of block a */
 };
 
 static void collect(const struct search *s, size_t block, struct rows_of_two *two)

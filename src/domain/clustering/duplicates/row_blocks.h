@@ -25,8 +25,8 @@ struct ica_row_blocks {
     size_t n_blocks;            /* similar blocks are adjacent */
     size_t *begins;             /* owned, n_blocks + 1: offsets into `points` */
     struct ica_row_packs packs; /* per block: its sketches */
-    struct ica_scratch memory;  /* of the packs */
-    double error;               /* that of the sketches */
+    struct ica_scratch memory;  /* owns the packs */
+    double error;               /* bounds the rounding error of a sketch's components */
     struct ica_row_box *boxes;  /* owned, per block */
 };
 

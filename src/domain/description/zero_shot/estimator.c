@@ -36,7 +36,7 @@
 #define SEEN_GAIN        0.3  /* multiplies that weight when smoothing a real embedding */
 #define MIN_PEERS        100  /* among fewer images, even the nearest are unrelated */
 #define RIDGE            0.3
-#define N_AXES           128 /* of the peers' keys, if SigLIP has seen a large set */
+#define N_AXES           128 /* a large set finds its peers by this many principal components */
 
 /* One model's embeddings, by which images are compared. */
 struct space {

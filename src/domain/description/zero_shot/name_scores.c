@@ -58,7 +58,7 @@ struct job {
     const struct ica_scoring *scoring;
     struct ica_name_columns shallow;
     struct ica_name_columns everyday;   /* estimates cannot tell specific names apart */
-    struct ica_shortlister shortlister; /* of the everyday names, if the set is large */
+    struct ica_shortlister shortlister; /* scores a large set's everyday names */
     const float **preferred;
     struct ica_estimator *estimator;
     struct ica_name_scores *out;
