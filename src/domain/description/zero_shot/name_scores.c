@@ -470,7 +470,9 @@ enum ica_status ica_name_scores_compute(const struct ica_scoring *scoring,
     for (size_t i = 0; i < scoring->preferred.n && job.preferred; i++) {
         job.preferred[i] = scoring->preferred.embeddings + i * tree->vocabulary->dim;
     }
-    if (out && n > ICA_LARGE_SET && !scratch.failed) {
+    /* Shortlists of estimated embeddings leave more images unnamed, so SigLIP must have seen many.
+     */
+    if (out && n > ICA_LARGE_SET && scoring->skips_specific_names && !scratch.failed) {
         job.shortlister = ica_shortlister_new(&job.everyday, work.parallel, &scratch);
     }
     const struct ica_block_loop loop = {.n_rows = n,
