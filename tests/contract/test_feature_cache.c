@@ -141,6 +141,28 @@ static void let_a_day_pass(struct fixture *f)
     assert_int_equal(sqlite3_close(database), SQLITE_OK);
 }
 
+/* Each lookup searches the write-ahead log, so a growing one makes a run quadratic. */
+static void test_lookups_keep_the_log_short(void **state)
+{
+    enum { N = 2000 };
+    struct fixture *f = *state;
+    char log[sizeof f->path + sizeof "-wal"];
+    struct stat facts;
+    for (int i = 0; i < N; i++) {
+        keep(f, i);
+    }
+    reopen(f, MAX_BYTES);
+    for (int i = 0; i < N; i++) {
+        struct ica_image_features found;
+        const struct ica_feature_key key = key_of(i);
+        assert_true(f->cache->ops->find_facts(f->cache, &key, &found));
+        free(found.notes);
+    }
+    (void)snprintf(log, sizeof log, "%s-wal", f->path);
+    assert_int_equal(stat(log, &facts), 0);
+    assert_in_range(facts.st_size, 1, 5 << 20);
+}
+
 static void test_forgets_the_oldest(void **state)
 {
     struct fixture *f = *state;
@@ -266,6 +288,7 @@ int main(void)
         cmocka_unit_test_setup_teardown(test_remembers, set_up, tear_down),
         cmocka_unit_test_setup_teardown(test_cheap_rows_make_room_for_costly_ones, set_up,
                                         tear_down),
+        cmocka_unit_test_setup_teardown(test_lookups_keep_the_log_short, set_up, tear_down),
         cmocka_unit_test_setup_teardown(test_forgets_the_oldest, set_up, tear_down),
         cmocka_unit_test_setup_teardown(test_is_full_for_today, set_up, tear_down),
         cmocka_unit_test_setup_teardown(test_damage_costs_time_only, set_up, tear_down),

@@ -29,6 +29,7 @@
 
 #define VERSION     2
 #define MAX_PENDING 64
+#define MAX_TOUCHES 256 /* between two checkpoints */
 #define KEEP_SHARE  0.9 /* eviction shrinks the cache to this share of its limit */
 #define DAY_S       86400
 #define RETRY_MS    10
@@ -89,6 +90,7 @@ struct feature_cache {
     sqlite3_stmt *statements[N_STATEMENTS];
     struct row pending[MAX_PENDING];
     size_t n_pending;
+    size_t n_touches;
     bool is_damaged;
     bool has_warned;
 };
@@ -142,14 +144,21 @@ static const uint8_t *begin_lookup(struct feature_cache *cache, const struct ica
         (void)sqlite3_bind_int(touch, 3, lends);
         (void)step_query(cache, TOUCH);
         (void)sqlite3_reset(touch);
+        cache->n_touches++;
     }
     *size = (size_t)sqlite3_column_bytes(row, 3);
     return verified_column(row, 3, (uint32_t)sqlite3_column_int64(row, 2), *size);
 }
 
+/* A row's use is recorded while the row is being read, when SQLite cannot checkpoint by itself. Its
+ * log would grow with each lookup, and slow down the next. */
 static void end_lookup(struct feature_cache *cache)
 {
     (void)sqlite3_reset(cache->statements[FIND]);
+    if (cache->n_touches >= MAX_TOUCHES) {
+        cache->n_touches = 0;
+        (void)sqlite3_wal_checkpoint(cache->database.handle, NULL);
+    }
     (void)pthread_mutex_unlock(&cache->mutex);
 }
 
