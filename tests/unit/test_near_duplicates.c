@@ -178,10 +178,10 @@ static void test_sets_of_some_pairs(void **state)
         ica_disjoint_sets_clear(&sets);
     }
     double recall = (double)(N - n_sets[1]) / (double)(N - n_sets[0]);
-    print_message("%zu of %d rows joined, %.4f of them by trees\n", N - n_sets[0], N, recall);
+    print_message("%zu of %d rows joined, %.4f of them within cells\n", N - n_sets[0], N, recall);
     assert_true(recall > 0.99);
     assert_memory_equal(numbers[1], numbers[2], N * sizeof *numbers[1]);
-    for (size_t i = 0; i < N; i++) { /* what the trees join belongs together */
+    for (size_t i = 0; i < N; i++) { /* what is joined within cells belongs together */
         size_t first = 0;
         while (numbers[1][first] != numbers[1][i]) {
             first++;

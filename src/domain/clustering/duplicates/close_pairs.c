@@ -9,11 +9,9 @@
  *
  * That is exact, but where more than ALL_CHECKS rows have to pass a check: then each row is checked
  * with the nearest of a block alone. Steps 3 to 5 are quadratic in the number of rows, in the worst
- * case, but the steps that reach many pairs are cheap. For a set that is too large even for that,
- * step 2 is done TREES times with another choice of columns, and only rows of one block, or of one
- * and the next, are looked at: O(n log n). Rows that are near are parted by a division only if they
- * lie on either side of a median, so the nearer they are the less they are missed; and sets are
- * joined by way of others.
+ * case, but the steps that reach many pairs are cheap. A set that is too large even for that is
+ * first divided into overlapping cells (cells.h), and steps 2 to 5 are done within each: O(n^1.5).
+ * A pair is then missed if its rows share no cell, which is the rarer the nearer they are.
  *
  * Memory is O(n). Block pairs are looked at in waves, so that joining needs no lock. In which order
  * rows are joined makes no difference to the sets. */
@@ -26,13 +24,14 @@
 #include "domain/clustering/cancellation.h"
 #include "domain/clustering/duplicates/row_blocks.h"
 #include "domain/clustering/duplicates/sketch.h"
+#include "domain/clustering/neighbours/cells.h"
 
 #define BLOCK      ICA_ROW_BLOCK
 #define STRIP      ICA_DISTANCE_BLOCK_ROWS
 #define MANY_SHARE 4               /* candidates that are more than one in so many pairs */
 #define WAVE       1024            /* block pairs */
 #define MAX_JOINS  (2 * BLOCK - 1) /* of the rows of two blocks */
-#define TREES      24
+#define N_HOMES    8               /* cells that a row is in */
 #define ALL_CHECKS 1500 /* rows; of more only the nearest are checked, for checks are dear */
 #define MIN_CHECKS 4    /* of a row with the rows of one block */
 
@@ -52,6 +51,8 @@ struct search {
     const struct ica_product_kernel *kernel;
     struct ica_work work;
     struct ica_disjoint_sets *sets;
+    struct ica_cells cells; /* none in an exact search */
+    size_t cell;            /* whose rows are in the blocks */
     struct ica_row_blocks blocks;
     struct block_pair *pairs; /* of the wave */
     size_t n_pairs;
@@ -59,6 +60,7 @@ struct search {
 
 /* The rows of two blocks, and which of them are joined by now. */
 struct rows_of_two {
+    size_t sketches[2 * BLOCK];
     size_t rows[2 * BLOCK];
     size_t roots[2 * BLOCK]; /* in the sets before the wave */
     uint8_t parents[2 * BLOCK];
@@ -69,6 +71,7 @@ struct rows_of_two {
 static void collect(const struct search *s, size_t block, struct rows_of_two *two)
 {
     for (size_t i = s->blocks.begins[block]; i < s->blocks.begins[block + 1]; i++) {
+        two->sketches[two->n] = s->blocks.points[i];
         two->rows[two->n] = s->points[s->blocks.points[i]];
         two->roots[two->n] = ica_disjoint_sets_root(s->sets, two->rows[two->n]);
         two->parents[two->n] = (uint8_t)two->n;
@@ -111,7 +114,7 @@ static void join_rows(const struct search *s, struct block_pair *pair, struct ro
 }
 
 /* The rows of block b, from `first_b` on, whose sketches are near enough to that of row `i` of
- * block a, and that are not joined with it. Returns how many. */
+ * block a, and that have neither joined nor met it. Returns how many. */
 static size_t find_candidates(const struct search *s, const struct block_pair *pair,
                               const struct rows_of_two *two, size_t i, size_t first_b,
                               uint8_t candidates[BLOCK])
@@ -120,7 +123,8 @@ static size_t find_candidates(const struct search *s, const struct block_pair *p
     const float *products = two->products + i * BLOCK;
     size_t n = 0;
     for (size_t j = pair->a == pair->b ? i + 1 : 0; j < two->n - first_b; j++) {
-        if (products[j] >= least && !are_joined(two, i, first_b + j)) {
+        if (products[j] >= least && !are_joined(two, i, first_b + j) &&
+            !ica_cells_have_met(&s->cells, two->sketches[i], two->sketches[first_b + j], s->cell)) {
             candidates[n++] = (uint8_t)(first_b + j);
         }
     }
@@ -246,34 +250,40 @@ static enum ica_status add_pair(struct search *s, size_t a, size_t b, struct ica
     return s->n_pairs == WAVE ? run_wave(s, err) : ICA_OK;
 }
 
-/* Each block with itself and those after it: if `exact` all that are near enough, else the next. */
-static enum ica_status look_at_blocks(struct search *s, bool exact, struct ica_error *err)
+/* Compare the `n` sketches `members` with each other, or all sketches if that is NULL. */
+static enum ica_status search_among(struct search *s, const struct ica_sketch *sketch,
+                                    const uint32_t members[], size_t n, struct ica_error *err)
 {
-    enum ica_status status = ICA_OK;
+    enum ica_status status =
+        ica_row_blocks_init(&s->blocks, sketch, members, n, s->work.monitor, s->rows->base.n, err);
     for (size_t a = 0; a < s->blocks.n_blocks && !status; a++) {
-        size_t end = exact ? s->blocks.n_blocks : ica_size_min(a + 2, s->blocks.n_blocks);
-        for (size_t b = a; b < end && !status; b++) {
-            if (!exact || ica_row_blocks_near(&s->blocks, a, b, s->threshold)) {
+        for (size_t b = a; b < s->blocks.n_blocks && !status; b++) {
+            if (ica_row_blocks_near(&s->blocks, a, b, s->threshold)) {
                 status = add_pair(s, a, b, err);
             }
         }
     }
-    return status ? status : run_wave(s, err);
+    status = status ? status : run_wave(s, err);
+    ica_row_blocks_clear(&s->blocks);
+    return status;
 }
 
-static enum ica_status search(struct search *s, const struct ica_sketch *sketch, bool exact,
-                              struct ica_error *err)
+static enum ica_status search_cells(struct search *s, const struct ica_sketch *sketch,
+                                    struct ica_error *err)
 {
-    size_t n_trees = exact ? 1 : TREES;
-    enum ica_status status = ICA_OK;
-    for (size_t tree = 0; tree < n_trees && !status; tree++) {
-        status = ica_row_blocks_init(&s->blocks, sketch, (unsigned)tree, s->work.monitor,
-                                     s->rows->base.n, err);
-        if (!status) {
-            status = look_at_blocks(s, exact, err);
-        }
-        ica_row_blocks_clear(&s->blocks);
+    struct ica_cosine_distance sketches;
+    enum ica_status status =
+        ica_cosine_distance_init(&sketches, sketch->values, sketch->n, sketch->width, NULL, err);
+    if (!status) {
+        status = ica_cells_init(&s->cells, &sketches, N_HOMES, 0, s->kernel, s->work.parallel, err);
     }
+    for (; s->cell < s->cells.n_cells && !status; s->cell++) {
+        const size_t *start = &s->cells.starts[s->cell];
+        size_t n = start[1] - *start;
+        status = n > 1 ? search_among(s, sketch, s->cells.members + *start, n, err) : ICA_OK;
+    }
+    ica_cells_clear(&s->cells);
+    ica_cosine_distance_clear(&sketches);
     return status;
 }
 
@@ -297,7 +307,7 @@ enum ica_status ica_close_pairs_join(const struct ica_cosine_distance *rows, con
     enum ica_status status = s.pairs ? ica_sketch_init(&sketch, rows, points, n, work.parallel, err)
                                      : ica_error_nomem(err, "comparing images");
     if (!status && n > 0) {
-        status = search(&s, &sketch, exact, err);
+        status = exact ? search_among(&s, &sketch, NULL, n, err) : search_cells(&s, &sketch, err);
     }
     ica_sketch_clear(&sketch);
     free(s.pairs);

@@ -13,7 +13,7 @@
 
 #define ICA_DEFAULT_DUPLICATE_THRESHOLD 0.2 /* near_duplicates.c says why */
 #define ICA_MAX_DUPLICATE_THRESHOLD     0.5
-#define ICA_MAX_EXACT_DUPLICATES        100000 /* distinct images */
+#define ICA_MAX_EXACT_DUPLICATES        50000 /* distinct images */
 
 struct ica_duplicate_set {
     size_t *members;  /* owned; rows, the most central first (by mean cosine distance) */

@@ -1,6 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The leaves of a k-d tree (Bentley 1975); with a seed, of a randomised one (Silpa-Anan, Hartley
- * 2008). O(n log^2 n) time, O(n) memory. */
+/* The leaves of a k-d tree (Bentley 1975). O(n log^2 n) time, O(n) memory. */
 #include "domain/clustering/duplicates/row_blocks.h"
 
 #include <math.h>
@@ -11,15 +10,13 @@
 #include "domain/clustering/cancellation.h"
 #include "domain/clustering/index_sort.h"
 
-#define WIDTH  ICA_SKETCH_MIN_AXES
-#define RANDOM 8 /* of so many columns, one is chosen at random */
+#define WIDTH ICA_SKETCH_MIN_AXES
 
 struct divider {
     struct ica_row_blocks *blocks;
     const struct ica_sketch *sketch;
     const struct ica_monitor *monitor;
     size_t n_rows;
-    uint64_t state; /* of the random numbers; 0 = none */
 };
 
 static struct ica_row_box bounding_box(const struct divider *d, size_t begin, size_t end)
@@ -52,35 +49,16 @@ static int compare_column(const void *context, size_t a, size_t b)
     return (x > y) - (x < y);
 }
 
-/* Which widest column to divide: the first, or a random one of the first (xorshift64*). */
-static size_t next_rank(struct divider *d)
+/* The first of equally wide columns wins. */
+static size_t widest_column(const struct ica_row_box *box)
 {
-    if (d->state == 0) {
-        return 0;
-    }
-    d->state ^= d->state >> 12;
-    d->state ^= d->state << 25;
-    d->state ^= d->state >> 27;
-    return (size_t)(d->state * UINT64_C(2685821657736338717) >> 32) % RANDOM;
-}
-
-/* The column of the box that only `rank` others are wider than; the lower of equal ones first. */
-static size_t wide_column(const struct ica_row_box *box, size_t rank)
-{
-    bool passed[WIDTH] = {false};
-    for (;;) {
-        size_t widest = WIDTH;
-        for (size_t k = 0; k < WIDTH; k++) {
-            if (!passed[k] && (widest == WIDTH ||
-                               box->high[k] - box->low[k] > box->high[widest] - box->low[widest])) {
-                widest = k;
-            }
+    size_t widest = 0;
+    for (size_t k = 1; k < WIDTH; k++) {
+        if (box->high[k] - box->low[k] > box->high[widest] - box->low[widest]) {
+            widest = k;
         }
-        if (rank-- == 0) {
-            return widest;
-        }
-        passed[widest] = true;
     }
+    return widest;
 }
 
 /* Divide the points from `begin` on; as they halve, the depth is logarithmic. */
@@ -93,8 +71,7 @@ static enum ica_status divide(struct divider *d, size_t begin, size_t end, struc
         blocks->begins[blocks->n_blocks++] = begin;
         return ICA_OK;
     }
-    const struct column column = {d->sketch->values + wide_column(&box, next_rank(d)),
-                                  d->sketch->width};
+    const struct column column = {d->sketch->values + widest_column(&box), d->sketch->width};
     if (!ica_index_sort(blocks->points + begin, end - begin, compare_column, &column)) {
         return ica_error_nomem(err, "dividing images");
     }
@@ -111,7 +88,7 @@ static enum ica_status pack(struct ica_row_blocks *blocks, const struct ica_sket
     if (blocks->memory.failed) {
         return ica_error_nomem(err, "dividing images");
     }
-    for (size_t i = 0; i < sketch->n; i++) {
+    for (size_t i = 0; i < blocks->begins[blocks->n_blocks]; i++) {
         float *to = ica_row_packs_at(&blocks->packs, i / ICA_ROW_BLOCK) + i % ICA_ROW_BLOCK;
         for (size_t k = 0; k < sketch->width; k++) {
             to[k * ICA_PACK_ROWS] = sketch->values[blocks->points[i] * sketch->width + k];
@@ -121,10 +98,10 @@ static enum ica_status pack(struct ica_row_blocks *blocks, const struct ica_sket
 }
 
 enum ica_status ica_row_blocks_init(struct ica_row_blocks *blocks, const struct ica_sketch *sketch,
-                                    unsigned seed, const struct ica_monitor *monitor, size_t n_rows,
+                                    const uint32_t members[], size_t n,
+                                    const struct ica_monitor *monitor, size_t n_rows,
                                     struct ica_error *err)
 {
-    size_t n = sketch->n;
     size_t n_blocks = ica_pack_count(n);
     *blocks = (struct ica_row_blocks){
         .points = ica_array_new(n, sizeof *blocks->points),
@@ -137,13 +114,14 @@ enum ica_status ica_row_blocks_init(struct ica_row_blocks *blocks, const struct 
         .sketch = sketch,
         .monitor = monitor,
         .n_rows = n_rows,
-        .state = seed * UINT64_C(0x9E3779B97F4A7C15),
     };
     enum ica_status status;
     if (!blocks->points || !blocks->begins || !blocks->boxes) {
         status = ica_error_nomem(err, "dividing images");
     } else {
-        ica_index_fill(blocks->points, n);
+        for (size_t i = 0; i < n; i++) {
+            blocks->points[i] = members ? members[i] : i;
+        }
         status = divide(&divider, 0, n, err);
         blocks->begins[blocks->n_blocks] = n;
     }

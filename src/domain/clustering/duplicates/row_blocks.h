@@ -5,6 +5,7 @@
 #define ICA_DOMAIN_CLUSTERING_DUPLICATES_ROW_BLOCKS_H
 
 #include <stddef.h>
+#include <stdint.h>
 
 #include "base/error.h"
 #include "base/parallel.h"
@@ -21,7 +22,7 @@ struct ica_row_box {
 
 /* Starts all zero. */
 struct ica_row_blocks {
-    size_t *points;             /* owned: all sketch indices, block after block */
+    size_t *points;             /* owned: the sketch indices, block after block */
     size_t n_blocks;            /* similar blocks are adjacent */
     size_t *begins;             /* owned, n_blocks + 1: offsets into `points` */
     struct ica_row_packs packs; /* per block: its sketches */
@@ -30,11 +31,12 @@ struct ica_row_blocks {
     struct ica_row_box *boxes;  /* owned, per block */
 };
 
-/* Divide the rows, n >= 1, near the median of the column in which they differ most. A non-zero
- * `seed` picks among the top such columns. Reports progress as `n_rows` of `n_rows`. Fails with
+/* Divide the n >= 1 sketches `members`, or the first n if that is NULL, near the median of the
+ * column in which they differ most. Reports progress as `n_rows` of `n_rows`. Fails with
  * ICA_ECANCELLED or ICA_ENOMEM; `*blocks` is then empty. */
 enum ica_status ica_row_blocks_init(struct ica_row_blocks *blocks, const struct ica_sketch *sketch,
-                                    unsigned seed, const struct ica_monitor *monitor, size_t n_rows,
+                                    const uint32_t members[], size_t n,
+                                    const struct ica_monitor *monitor, size_t n_rows,
                                     struct ica_error *err) ICA_MUST_CHECK;
 
 /* Whether the boxes of two blocks are close enough to hold rows within that cosine distance. */

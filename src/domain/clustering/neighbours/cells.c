@@ -163,6 +163,19 @@ enum ica_status ica_cells_init(struct ica_cells *cells, const struct ica_cosine_
     return status;
 }
 
+bool ica_cells_have_met(const struct ica_cells *cells, size_t a, size_t b, size_t cell)
+{
+    for (size_t i = 0; i < cells->n_homes; i++) {
+        uint32_t home = ica_neighbours_of(&cells->homes, a)[i].row;
+        for (size_t j = 0; j < cells->n_homes && home < cell; j++) {
+            if (ica_neighbours_of(&cells->homes, b)[j].row == home) {
+                return true;
+            }
+        }
+    }
+    return false;
+}
+
 void ica_cells_clear(struct ica_cells *cells)
 {
     ica_neighbour_lists_clear(&cells->homes);

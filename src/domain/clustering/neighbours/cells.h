@@ -31,6 +31,9 @@ enum ica_status ica_cells_init(struct ica_cells *cells, const struct ica_cosine_
                                const struct ica_product_kernel *kernel,
                                struct ica_parallel *parallel, struct ica_error *err) ICA_MUST_CHECK;
 
+/* Whether two rows share a home whose number is below `cell`. Never, if `cells` is all zero. */
+bool ica_cells_have_met(const struct ica_cells *cells, size_t a, size_t b, size_t cell);
+
 /* Accepts an all-zero struct. */
 void ica_cells_clear(struct ica_cells *cells);
 
