@@ -125,18 +125,43 @@ static void test_a_contracted_graph_fills_the_places_of_merged_rows(void **state
     struct ica_neighbour_lists lists;
     const struct ica_graph_options options = options_of(ica_product_kernel_best(), NULL);
     size_t numbers[N * COPIES];
+    size_t heads[N];
     make(&f, N, 20);
     for (size_t i = 0; i < copies.n; i++) {
         numbers[i] = i / COPIES;
+        heads[i / COPIES] = i;
     }
     assert_int_equal(ica_cosine_distance_init(&copies.rows, f.matrix, copies.n, DIM, numbers, NULL),
                      ICA_OK);
     find(&copies, options.kernel, NULL, &lists);
-    assert_int_equal(ica_neighbour_graph_contract(&f.rows, &options, numbers, &lists, NULL),
+    assert_int_equal(ica_neighbour_graph_contract(&f.rows, &options, numbers, heads, &lists, NULL),
                      ICA_OK);
     assert_true(true_recall(&f, &lists) >= 0.95);
     ica_neighbour_lists_clear(&lists);
     clear(&copies);
+    clear(&f);
+}
+
+static void test_a_rough_graph_has_nearly_the_same_distances(void **state)
+{
+    (void)state;
+    struct fixture f;
+    struct ica_neighbour_lists exact;
+    struct ica_neighbour_lists rough = {0};
+    struct ica_graph_options options = options_of(ica_product_kernel_best(), NULL);
+    options.is_rough = true;
+    make(&f, 400, 8);
+    find(&f, options.kernel, NULL, &exact);
+    assert_int_equal(ica_neighbour_graph(&f.rows, &options, &rough, NULL), ICA_OK);
+    for (size_t i = 0; i < f.n; i++) {
+        ica_neighbours_sort(&rough, i);
+    }
+    for (size_t i = 0; i < f.n * K; i++) {
+        assert_true(fabs(rough.items[i].distance - exact.items[i].distance) <=
+                    ica_product_error(DIM));
+    }
+    ica_neighbour_lists_clear(&rough);
+    ica_neighbour_lists_clear(&exact);
     clear(&f);
 }
 
@@ -220,6 +245,7 @@ int main(void)
         cmocka_unit_test(test_products_are_near_the_truth),
         cmocka_unit_test(test_finds_most_neighbours),
         cmocka_unit_test(test_a_contracted_graph_fills_the_places_of_merged_rows),
+        cmocka_unit_test(test_a_rough_graph_has_nearly_the_same_distances),
         cmocka_unit_test(test_kernels_and_threads_do_not_matter),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);

@@ -33,8 +33,7 @@ struct part {
     double weight; /* links */
     double inner_weight;
     size_t branch;
-    size_t first; /* the first leaf of this leaf's part */
-    size_t next;  /* the next leaf of that part, or NONE */
+    size_t next; /* the next leaf of this leaf's part, or NONE */
 };
 
 struct builder {
@@ -44,6 +43,8 @@ struct builder {
     float *centre;
     double centre_square;
     struct part *parts;
+    /* Per leaf: the first leaf of its part. Each link looks it up, so it is kept small. */
+    uint32_t *firsts;
     double *tally;   /* per leaf; all zero between uses */
     size_t *touched; /* the entries of the tally that are in use */
     size_t *stack;
@@ -253,7 +254,7 @@ static size_t nearest_part(const struct builder *self, size_t first)
     double highest = 0;
     for (size_t leaf = first; leaf != NONE; leaf = self->parts[leaf].next) {
         for (size_t e = tree->starts[leaf]; e < tree->starts[leaf + 1]; e++) {
-            size_t other = self->parts[tree->links[e].to].first;
+            size_t other = self->firsts[tree->links[e].to];
             if (other == first) {
                 continue;
             }
@@ -279,7 +280,7 @@ static void join_parts(const struct builder *self, size_t first, size_t second)
     struct part *b = &self->parts[second];
     for (size_t leaf = second; leaf != NONE; leaf = self->parts[leaf].next) {
         for (size_t e = tree->starts[leaf]; e < tree->starts[leaf + 1]; e++) {
-            if (self->parts[tree->links[e].to].first == first) {
+            if (self->firsts[tree->links[e].to] == first) {
                 a->inner_weight += 2 * (double)tree->links[e].weight;
             }
         }
@@ -287,7 +288,7 @@ static void join_parts(const struct builder *self, size_t first, size_t second)
     struct part *last = b;
     for (size_t leaf = second; leaf != NONE; leaf = last->next) {
         last = &self->parts[leaf];
-        last->first = first;
+        self->firsts[leaf] = (uint32_t)first;
     }
     last->next = a->next;
     a->next = second;
@@ -325,13 +326,13 @@ static void grow(const struct builder *self)
 {
     for (size_t leaf = 0; leaf < self->tree->n_leaves; leaf++) {
         struct part *part = &self->parts[leaf];
-        part->first = leaf;
+        self->firsts[leaf] = (uint32_t)leaf;
         part->next = NONE;
         measure(self, part);
         add_branch(self, part, 1, 0);
     }
     for (size_t leaf = 0; leaf < self->tree->n_leaves; leaf++) {
-        if (self->parts[leaf].first == leaf) {
+        if (self->firsts[leaf] == leaf) {
             join_connected(self, leaf);
         }
     }
@@ -353,6 +354,7 @@ enum ica_status ica_kind_tree_build(const struct ica_features *features, struct 
                            .vectors = ica_scratch_array(memory, n, dim * sizeof(float)),
                            .centre = ica_scratch_array(memory, dim, sizeof *self.centre),
                            .parts = ica_scratch_array(memory, n, sizeof *self.parts),
+                           .firsts = ica_scratch_array(memory, n, sizeof *self.firsts),
                            .tally = ica_scratch_array(memory, n, sizeof *self.tally),
                            .touched = ica_scratch_array(memory, n, sizeof *self.touched),
                            .stack = ica_scratch_array(memory, n, sizeof *self.stack)};

@@ -99,14 +99,15 @@ static enum ica_status find_candidates(struct search *self, struct ica_error *er
         .n_homes = N_HOMES,
         .max_rounds = self->is_reduced ? 0 : MAX_ROUNDS,
         .kernel = ica_product_kernel_best(),
+        .is_rough = self->is_reduced,
         .work = self->work,
         .n_steps = n,
         .total_steps = n};
     enum ica_status status = measure(self->leaves, self->whole, &self->distances, err);
     status = status ? status : measure(self->leaves, self->searched, &rows, err);
     if (!status && self->candidates.n > 0) {
-        status =
-            ica_neighbour_graph_contract(&rows, &options, self->leaves->of, &self->candidates, err);
+        status = ica_neighbour_graph_contract(&rows, &options, self->leaves->of,
+                                              self->leaves->heads, &self->candidates, err);
     } else if (!status) {
         status = ica_neighbour_graph(&rows, &options, &self->candidates, err);
     }

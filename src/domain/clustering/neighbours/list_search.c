@@ -39,6 +39,17 @@ static bool any_reaches(const float *products, float limit)
     return reached != 0;
 }
 
+static bool offer(const struct ica_list_search *search, uint32_t row, uint32_t other, float product)
+{
+    if (search->is_rough) {
+        return ica_neighbour_offer(search->lists, row, other, 1 - (double)product);
+    }
+    return ica_neighbour_wanted(search->lists, row, other, -HUGE_VAL) &&
+           ica_neighbour_offer(
+               search->lists, row, other,
+               ica_cosine_distance_across(search->rows, row, search->others, other));
+}
+
 static void take_row(const struct ica_list_search *search, uint32_t row, const uint32_t *others,
                      size_t n_others, const float *products, double error)
 {
@@ -48,12 +59,7 @@ static void take_row(const struct ica_list_search *search, uint32_t row, const u
     }
     for (size_t j = 0; j < n_others; j++) {
         bool itself = search->rows == search->others && others[j] == row;
-        if (products[j] < limit || itself ||
-            !ica_neighbour_wanted(search->lists, row, others[j], -HUGE_VAL)) {
-            continue;
-        }
-        double distance = ica_cosine_distance_across(search->rows, row, search->others, others[j]);
-        if (ica_neighbour_offer(search->lists, row, others[j], distance)) {
+        if (products[j] >= limit && !itself && offer(search, row, others[j], products[j])) {
             limit = ica_neighbour_limit(search->lists, row, error);
         }
     }

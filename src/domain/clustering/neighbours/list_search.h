@@ -14,8 +14,8 @@
 
 /* ---- The basic step (list_search.c) ----
  * The basic step of all neighbour searches: compare some rows with others and update their
- * neighbour lists. Dot products in float32 (product_kernel.h) filter the pairs; only distances
- * computed in double decide. */
+ * neighbour lists. Dot products in float32 (product_kernel.h) filter the pairs. Distances computed
+ * in double then decide, unless the search is rough. */
 
 /* The inputs of a search; all borrowed. */
 struct ica_list_search {
@@ -24,6 +24,7 @@ struct ica_list_search {
     const struct ica_product_kernel *kernel;
     struct ica_parallel *parallel; /* may be NULL */
     struct ica_neighbour_lists *lists;
+    bool is_rough; /* the lists keep the float32 distances, which may depend on the kernel */
 };
 
 /* Rows to compare with others. */
@@ -35,7 +36,7 @@ struct ica_list_task {
 };
 
 /* Offer each task's `others` to the lists of its `rows`; no row is offered to itself. The results
- * do not depend on how tasks are split or on the kernel. Fails with ICA_ENOMEM. */
+ * do not depend on how tasks are split. Fails with ICA_ENOMEM. */
 enum ica_status ica_list_search_run(const struct ica_list_search *search,
                                     const struct ica_list_task *tasks, size_t n_tasks,
                                     struct ica_error *err) ICA_MUST_CHECK;

@@ -39,6 +39,7 @@ static struct ica_list_search search_of(const struct ica_cosine_distance *rows,
         .kernel = options->kernel,
         .parallel = options->work.parallel,
         .lists = lists,
+        .is_rough = options->is_rough,
     };
 }
 
@@ -160,18 +161,21 @@ enum ica_status ica_neighbour_graph(const struct ica_cosine_distance *rows,
 
 enum ica_status ica_neighbour_graph_contract(const struct ica_cosine_distance *rows,
                                              const struct ica_graph_options *options,
-                                             const size_t numbers[],
+                                             const size_t numbers[], const size_t heads[],
                                              struct ica_neighbour_lists *lists,
                                              struct ica_error *err)
 {
     struct ica_neighbour_lists old = *lists;
     enum ica_status status = ica_neighbour_lists_init(lists, rows->base.n, options->k, err);
     for (size_t i = 0; !status && i < old.n * old.k; i++) {
+        const struct ica_neighbour item = old.items[i];
         size_t row = numbers[i / old.k];
-        size_t other = old.items[i].row == ICA_NO_NEIGHBOUR ? row : numbers[old.items[i].row];
+        size_t other = item.row == ICA_NO_NEIGHBOUR ? row : numbers[item.row];
         if (other != row) {
-            (void)ica_neighbour_offer(lists, row, (uint32_t)other,
-                                      ica_cosine_distance_across(rows, row, rows, other));
+            bool is_same_pair = heads[row] == i / old.k && heads[other] == item.row;
+            (void)ica_neighbour_offer(
+                lists, row, (uint32_t)other,
+                is_same_pair ? item.distance : ica_cosine_distance_across(rows, row, rows, other));
         }
     }
     ica_neighbour_lists_clear(&old);

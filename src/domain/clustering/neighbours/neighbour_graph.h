@@ -20,24 +20,26 @@ struct ica_graph_options {
     size_t n_next;     /* extra cells for a row that is in no other row's list */
     size_t max_rounds; /* searches among neighbours' neighbours, up to ICA_MAX_GRAPH_ROUNDS */
     const struct ica_product_kernel *kernel;
+    bool is_rough; /* float32 distances will do, as for candidates that are ranked afterwards */
     struct ica_work work; /* progress: `n_steps` of `total_steps` */
     size_t n_steps;
     size_t total_steps;
 };
 
-/* Fill the all-zero `*lists` for the n >= 2 rows; they stay unsorted. All distances are exact; a
- * neighbour may be missing, and a list be short. Every kernel and number of threads gives the same
- * result. Fails with ICA_ECANCELLED or ICA_ENOMEM; `*lists` is then empty. */
+/* Fill the all-zero `*lists` for the n >= 2 rows; they stay unsorted. A neighbour may be missing,
+ * and a list be short. Every number of threads gives the same result, and so does every kernel
+ * unless the graph is rough. Fails with ICA_ECANCELLED or ICA_ENOMEM; `*lists` is then empty. */
 enum ica_status ica_neighbour_graph(const struct ica_cosine_distance *rows,
                                     const struct ica_graph_options *options,
                                     struct ica_neighbour_lists *lists,
                                     struct ica_error *err) ICA_MUST_CHECK;
 
 /* Replace a graph's `lists` after some of its rows were merged, which is quicker than a new graph:
- * the old row i is now a part of row `numbers[i]`. Clear them even after a failure. ICA_ENOMEM. */
+ * the old row i is now a part of row `numbers[i]`, and row j has the vector of the old row
+ * `heads[j]`. Clear them even after a failure. ICA_ENOMEM. */
 enum ica_status ica_neighbour_graph_contract(const struct ica_cosine_distance *rows,
                                              const struct ica_graph_options *options,
-                                             const size_t numbers[],
+                                             const size_t numbers[], const size_t heads[],
                                              struct ica_neighbour_lists *lists,
                                              struct ica_error *err) ICA_MUST_CHECK;
 
