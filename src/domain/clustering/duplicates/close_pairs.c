@@ -31,7 +31,7 @@
 #define MANY_SHARE 4               /* candidates that are more than one in so many pairs */
 #define WAVE       1024            /* block pairs */
 #define MAX_JOINS  (2 * BLOCK - 1) /* of the rows of two blocks */
-#define N_HOMES    8               /* cells that a row is in */
+#define N_HOMES    12              /* cells that a row is in */
 #define ALL_CHECKS 1500 /* rows; of more only the nearest are checked, for checks are dear */
 #define MIN_CHECKS 4    /* of a row with the rows of one block */
 
