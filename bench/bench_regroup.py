@@ -2,8 +2,8 @@
 # SPDX-License-Identifier: Apache-2.0
 """The time and memory that a server needs to regroup a large collection.
 
-Both models' embeddings are blends of real ones, as in bench_whole_sets.py, which explains BIN and
-FOLDER. They are written straight into a store. SigLIP must be installed in --models-dir, and the
+Both models' embeddings are blends of real ones; bench_whole_sets.py explains BIN and FOLDER.
+They are written straight into a store. SigLIP must be installed in --models-dir, and the
 server has used it before it regroups. For a real cap, give --cgroup the folder of a cgroup with a
 memory limit, which this process may join. Own memory leaves out mapped files, which the system can
 reclaim.
@@ -22,10 +22,23 @@ import time
 import bench_collections
 import bench_whole_sets
 import measure
+import numpy as np
 from bench_collections import SIGLIP_DIM, Client
 from bench_http import BOUNDARY, Server, form_data
 from replay import DEFAULT_MODEL_DIM
 from scoreboard import Matrix
+
+BLENDED = 3  # images of one class in each embedding
+
+
+def blend(sets: dict[pathlib.Path, Matrix], n: int) -> Matrix:
+    """`n` embeddings. The weights are random, since identical rows would save time."""
+    rng = np.random.default_rng(0)
+    rows, classes = np.concatenate([np.load(file) for file in sets]), np.concatenate(list(sets.values()))
+    members = {kind: np.flatnonzero(classes == kind) for kind in set(classes)}
+    kinds = rng.choice(classes, n)
+    weights = rng.dirichlet([2] * BLENDED, n).astype(np.float32)
+    return np.array([row @ rows[rng.choice(members[kind], BLENDED)] for row, kind in zip(weights, kinds, strict=True)])
 
 
 def write_embeddings(folder: str, rows: Matrix, is_first: bool) -> None:
@@ -84,7 +97,7 @@ def main() -> None:
         bench_collections.fill_store(folder, collection, args.images - 1, 0)
         with Server(program, folder, *flags, "--no-jobs") as server:
             Client(server).ask("GET", path + "/search?text=dog")  # queues the images for SigLIP
-        write_embeddings(folder, bench_whole_sets.blend(bench_whole_sets.embed(args.bin, args.folders), args.images)[0], args.first)
+        write_embeddings(folder, blend(bench_whole_sets.embed(args.bin, args.folders), args.images), args.first)
         if args.cgroup:
             join(args.cgroup, folder, args.models_dir)
         with Server(program, folder, *flags) as server:

@@ -7,8 +7,10 @@ usage: bench_whole_sets.py BIN FOLDER ... [--scale]
 BIN is as for scoreboard.py. An image's class is the name of its folder, and each FOLDER needs a name
 of its own. The peers get both models' embeddings, joined as in the program.
 Seconds are for grouping, and for the program also naming. Memory is that of the whole
-process. An ungrouped image counts as a group. --scale instead times the grouping alone, of 10,000 and
-100,000 embeddings, each a blend of three images of one class.
+process. An ungrouped image counts as a group.
+
+--scale instead gives the default model's embeddings of 10,000 and 100,000 of the images to AutoCluster
+and to EVoC, in turns. It needs the Python package, and does not use BIN.
 needs: what scoreboard.py needs
 """
 import argparse
@@ -24,11 +26,13 @@ from typing import Any, NamedTuple
 import measure
 import numpy as np
 import scoreboard
+from replay import DEFAULT_MODEL_DIM
 from scoreboard import Matrix
 from sklearn import cluster, metrics
+from sklearn.preprocessing import normalize
 
 SCALES = (10_000, 100_000)
-BLENDED = 3
+ROUNDS = 3
 WARM_UP_ROWS = 2000
 
 
@@ -38,20 +42,34 @@ class Result(NamedTuple):
     peak_bytes: int
 
 
+def centre(embeddings: Matrix) -> Matrix:
+    rows = normalize(embeddings)
+    return np.asarray(normalize(rows - rows.mean(axis=0), copy=False))
+
+
 def act_as_peer(peer: str, file: str, n_classes: str) -> None:
-    rows = scoreboard.peer_rows(np.load(file, mmap_mode="r"))
-    method: Any = cluster.KMeans(int(n_classes), random_state=0).fit_predict if peer == "k-means" else scoreboard.PEERS[peer]
+    rows = np.load(file, mmap_mode="r")
+    method: Any
+    if peer == "AutoCluster":
+        rows, method = np.array(rows), importlib.import_module("image_cluster_ai").AutoCluster().fit_predict
+    else:
+        is_record = rows.shape[1] > DEFAULT_MODEL_DIM
+        rows = scoreboard.peer_rows(rows) if is_record else centre(rows)
+        method = cluster.KMeans(int(n_classes), random_state=0).fit_predict if peer == "k-means" else scoreboard.PEERS[peer]
     if peer == "EVoC":
         method(rows[:WARM_UP_ROWS])  # compiles it
     start = time.monotonic()
-    print(json.dumps([method(rows).tolist(), time.monotonic() - start]))
+    labels, seconds = method(rows).tolist(), time.monotonic() - start
+    # The peak that wait4() reports would include the parent's memory.
+    peak_kib = re.findall(r"VmHWM:\s*(\d+)", pathlib.Path("/proc/self/status").read_text(encoding="utf-8"))[0]
+    print(json.dumps([labels, seconds, 1024 * int(peak_kib)]))
 
 
 def run_peer(peer: str, file: pathlib.Path, n_classes: int) -> Result:
     run = measure.run([sys.executable, __file__, "--peer", peer, file, str(n_classes)],
                       env=measure.clean_environment())
-    labels, seconds = json.loads(run.stdout)
-    return Result(np.array(labels), seconds, run.peak_bytes)
+    labels, seconds, peak_bytes = json.loads(run.stdout)
+    return Result(np.array(labels), seconds, peak_bytes)
 
 
 def run_program(programs: pathlib.Path, file: pathlib.Path, *options: str) -> Result:
@@ -88,24 +106,17 @@ def embed(programs: pathlib.Path, folders: list[pathlib.Path]) -> dict[pathlib.P
     return sets
 
 
-def blend(sets: dict[pathlib.Path, Matrix], n: int) -> tuple[Matrix, Matrix]:
-    """`n` embeddings and their classes. The weights are random, since identical rows would save time."""
-    rng = np.random.default_rng(0)
-    rows, classes = np.concatenate([np.load(file) for file in sets]), np.concatenate(list(sets.values()))
-    members = {kind: np.flatnonzero(classes == kind) for kind in set(classes)}
-    kinds = rng.choice(classes, n)
-    weights = rng.dirichlet([2] * BLENDED, n).astype(np.float32)
-    return np.array([row @ rows[rng.choice(members[kind], BLENDED)] for row, kind in zip(weights, kinds, strict=True)]), kinds
-
-
-def time_blends(programs: pathlib.Path, sets: dict[pathlib.Path, Matrix]) -> None:
+def time_scales(folders: list[pathlib.Path]) -> None:
+    photos = np.array(measure.find_images(folders))
+    rows = importlib.import_module("image_cluster_ai").embed(photos.tolist())
     for n in SCALES:
+        drawn = np.random.default_rng(0).permutation(len(photos))[:n]
+        classes = np.array([str(pathlib.Path(photo).parent) for photo in photos[drawn]])
         with tempfile.TemporaryDirectory() as folder:
-            file = pathlib.Path(folder, "blends.npy")
-            rows, classes = blend(sets, n)
-            np.save(file, rows)
-            print_row(f"{n:,}", classes, run_program(programs, file, "--effort", "best", "--themes", "off", "--describer", "none"))
-            print_row("EVoC", classes, run_peer("EVoC", file, 0))
+            file = pathlib.Path(folder, "embeddings.npy")
+            np.save(file, rows[drawn])
+            for name in ROUNDS * ("AutoCluster", "EVoC"):
+                print_row(f"{len(drawn):,}: {name}", classes, run_peer(name, file, 0))
 
 
 def main() -> None:
@@ -114,12 +125,11 @@ def main() -> None:
     parser.add_argument("folders", nargs="+", type=pathlib.Path, metavar="FOLDER")
     parser.add_argument("--scale", action="store_true")
     args = parser.parse_args()
-    sets = embed(args.bin, args.folders)
     print(f"{measure.machine()}\n\n| | groups | accuracy | NMI | ARI | seconds | MB |")
     if args.scale:
-        time_blends(args.bin, sets)
+        time_scales(args.folders)
     else:
-        for file, classes in sets.items():
+        for file, classes in embed(args.bin, args.folders).items():
             compare(args.bin, file, classes)
 
 
