@@ -43,7 +43,7 @@ struct builder {
     float *centre;
     double centre_square;
     struct part *parts;
-    /* Per leaf: the first leaf of its part. Each link looks it up, so it is kept small. */
+    /* Per leaf: the first leaf of its part. It stands apart, to fit the processor's cache. */
     uint32_t *firsts;
     double *tally;   /* per leaf; all zero between uses */
     size_t *touched; /* the entries of the tally that are in use */

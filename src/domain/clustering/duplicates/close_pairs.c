@@ -11,7 +11,7 @@
  * with the nearest of a block alone. Steps 3 to 5 are quadratic in the number of rows, in the worst
  * case, but the steps that reach many pairs are cheap. A set that is too large even for that is
  * first divided into overlapping cells (cells.h), and steps 2 to 5 are done within each: O(n^1.5).
- * A pair is then missed if its rows share no cell, which is the rarer the nearer they are.
+ * A pair is then missed if its rows share no cell, which happens mostly to distant pairs.
  *
  * Memory is O(n). Block pairs are looked at in waves, so that joining needs no lock. In which order
  * rows are joined makes no difference to the sets. */
@@ -114,7 +114,7 @@ static void join_rows(const struct search *s, struct block_pair *pair, struct ro
 }
 
 /* The rows of block b, from `first_b` on, whose sketches are near enough to that of row `i` of
- * block a, and that have neither joined nor met it. Returns how many. */
+ * block a, unless they are joined with it or shared an earlier cell with it. Returns how many. */
 static size_t find_candidates(const struct search *s, const struct block_pair *pair,
                               const struct rows_of_two *two, size_t i, size_t first_b,
                               uint8_t candidates[BLOCK])
