@@ -60,7 +60,8 @@ class Workers(CollectionTest):
         wait_until(try_once)
 
     def assert_complete(self, collection, files):
-        self.assertEqual({job["state"] for job in self.server.wait()}, {"done"})
+        jobs = self.server.wait()
+        self.assertEqual({job["state"] for job in jobs}, {"done"}, jobs)
         self.assertEqual(sorted(self.server.names(collection).values()), sorted(name for name, _ in files))
         self.assertEqual(self.sql("SELECT count(*), max(number) FROM images"), [(len(files), len(files))])
         self.assertEqual(self.sql("SELECT n_images FROM collections"), [(len(files),)])
