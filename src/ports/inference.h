@@ -87,6 +87,7 @@ struct ica_network_config {
      * NULL. */
     int64_t input_shape[4];
     bool is_growing;  /* each run has larger inputs than the one before */
+    bool runs_seldom; /* a quick load matters more than the speed of each run */
     bool allows_bf16; /* the int8 graph is accurate enough if its other layers run in bfloat16 */
 };
 

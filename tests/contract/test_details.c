@@ -153,6 +153,14 @@ static void test_a_lone_group_gets_its_state(void **state)
     assert_string_equal(it.out[0].text, "mouldy fruit");
 }
 
+static void test_unlikely_details_are_not_encoded(void **state)
+{
+    (void)state;
+    add("fruit");
+    add_details();
+    assert_int_equal(it.n_calls, 0);
+}
+
 static void test_a_failed_encoder_is_not_asked_again_and_no_state_is_claimed(void **state)
 {
     (void)state;
@@ -293,6 +301,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         TEST(test_namesakes_get_what_sets_them_apart),
         TEST(test_a_lone_group_gets_its_state),
+        TEST(test_unlikely_details_are_not_encoded),
         TEST(test_a_failed_encoder_is_not_asked_again_and_no_state_is_claimed),
         TEST(test_the_phrases_are_bounded_and_encoded_once),
         TEST(test_a_shared_phrase_is_followed_by_the_details),

@@ -48,25 +48,21 @@ class Details(unittest.TestCase):
         names = self.names(PEPPERS, "--clusters", "2", "--cache-dir", self.folder / "cache", models=self.folder)
         self.assertEqual(names, {"green peppers", "red peppers"})
 
-    def test_the_text_encoder_is_loaded_only_for_a_likely_detail(self):
-        cache = self.folder / "cache"
-        self.assertEqual(self.names(CABBAGES, "--cache-dir", cache), {"cabbages"})  # "blemished" is too unlikely
-        n_graphs = len(list(cache.rglob("*.blob")))
-        self.names(PEPPERS, "--clusters", "2", "--cache-dir", cache)
-        self.assertEqual(len(list(cache.rglob("*.blob"))), n_graphs + 1)
+    def test_an_unlikely_detail_is_not_said(self):
+        self.assertEqual(self.names(CABBAGES), {"cabbages"})  # not "blemished cabbages"
 
-    def log_of_samples(self, *options):
-        """The 30 samples three times, each with a byte of its own so that SigLIP computes them all."""
-        photos = pathlib.Path(tempfile.mkdtemp(dir=self.folder))
-        for number, sample in enumerate(3 * sorted(SAMPLES.glob("*.jpg"))):
-            (photos / f"{number}.jpg").write_bytes(sample.read_bytes() + bytes([number]))
-        return subprocess.run([support.PROGRAM, "cluster", photos, "--no-cache", "--log-level", "debug", "--threads", "1",
-                               "--models-dir", self.models, *options], check=True, capture_output=True, text=True).stderr
+    def log_of_samples(self, n, *options):
+        return subprocess.run([support.PROGRAM, "cluster", *sorted(SAMPLES.glob("*.jpg"))[:n], "--no-cache", "--log-level",
+                               "debug", "--threads", "1", "--models-dir", self.models, *options],
+                              check=True, capture_output=True, text=True).stderr
 
-    def test_the_text_encoder_is_loaded_among_the_images_and_only_for_names(self):
-        _, _, after_text_encoder = self.log_of_samples().split(f" loading {SIGLIP}")
-        self.assertIn(f"{SIGLIP} embeds an image", after_text_encoder)
-        self.assertEqual(self.log_of_samples("--describer", "none", "--effort", "best").count(f" loading {SIGLIP}"), 1)
+    def test_the_text_encoder_is_loaded_among_the_images_or_not_at_all(self):
+        loading = f" loading {SIGLIP}"
+        for options in ((), ("--strategy", "kmeans", "--clusters", "2")):  # SigLIP in the first pass, and in a later one
+            _, _, after_text_encoder = self.log_of_samples(3, *options).split(loading)
+            self.assertIn(f"{SIGLIP} embeds an image", after_text_encoder)
+        self.assertEqual(self.log_of_samples(1).count(loading), 1)
+        self.assertEqual(self.log_of_samples(3, "--describer", "none", "--effort", "best").count(loading), 1)
 
     def collections(self, *arguments):
         return subprocess.check_output([support.PROGRAM, "collections", *arguments, "--quiet", "--models-dir", self.models,

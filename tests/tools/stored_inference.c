@@ -85,8 +85,8 @@ static void add_tensors(struct key *key, size_t n, const struct ica_tensor tenso
 static void begin_network_key(struct key *key, const struct ica_network_config *config)
 {
     static const uint8_t fixed[UMAC_KEY_SIZE] = {0};
-    const size_t settings[] = {config->precision, config->n_streams, config->n_threads,
-                               config->is_growing, config->allows_bf16};
+    const size_t settings[] = {config->precision,  config->n_streams,   config->n_threads,
+                               config->is_growing, config->runs_seldom, config->allows_bf16};
     umac128_set_key(&key->hash, fixed);
     add_text(key, ICA_ENGINE_HASH);
     add_text(key, getenv("ONEDNN_MAX_CPU_ISA"));

@@ -184,6 +184,7 @@ static enum ica_status load_text(struct ica_resident *resident, struct ica_error
     struct ica_network_config config =
         network_config(&embedder->set->config, entry, entry->text_graph_path);
     config.int8_graph_path = entry->int8_text_graph_path;
+    config.runs_seldom = true;
     struct ica_tokenizer *tokenizer = NULL;
     enum ica_status status = embedder->set->config.open_tokenizer(&tokenizer, entry->tokenizer_path,
                                                                   &entry->model.text, err);

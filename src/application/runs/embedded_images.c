@@ -34,7 +34,8 @@ static enum ica_status prepare_scores(struct ica_run *run, struct ica_embedded_i
         context->options.files ? &self->pictures.base : NULL, run->siglip_store, run->monitor, err);
     self->scores.kept = context->pictures;
     self->scores.first_streamed = run->first_streamed;
-    self->scores.preloads_text = ica_run_judges_phrases(run, *self->requested);
+    atomic_store(&self->scores.text_preload.is_wanted,
+                 ica_run_judges_phrases(run, *self->requested));
     return status ? status
                   : ica_user_vocabulary_embed(&self->options, context->options.vocabularies,
                                               &self->vocabulary, &self->scores, err);

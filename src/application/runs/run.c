@@ -94,7 +94,7 @@ void ica_run_expect(struct ica_run *run, const struct ica_grouping_options *opti
                     size_t n_images)
 {
     run->n_expected = n_images;
-    atomic_store(&run->context.preloads_text, ica_run_judges_phrases(run, *options));
+    atomic_store(&run->context.text_preload.is_wanted, ica_run_judges_phrases(run, *options));
     run->shared_budget = ica_run_scores_shared_budget(&run->context.engine, *options);
     atomic_store(&run->context.feeds_siglip, n_images <= run->shared_budget);
 }

@@ -6,7 +6,7 @@
 #include <string.h>
 
 #include "application/media/media_file.h"
-#include "application/runs/run_scores.h"
+#include "application/models/model_set.h"
 #include "base/memory.h"
 #include "domain/image/multi_crop.h"
 #include "domain/image/pixels.h"
@@ -62,6 +62,15 @@ static enum ica_status embed(struct ica_run_item *item, const struct ica_pixels 
     return ICA_OK;
 }
 
+void ica_text_preload_step(struct ica_text_preload *self, const struct ica_engine *engine)
+{
+    /* The second image starts it, because a lone image gets no detail. */
+    if (atomic_load(&self->is_wanted) && atomic_fetch_add(&self->n_images, 1) == 1 &&
+        engine->models) {
+        ica_model_set_preload_text(engine->models, ica_second_embedder_model(engine->siglip));
+    }
+}
+
 /* A failure is left to the later pass (run_scores.c), which tries again and reports it. */
 static void embed_with_siglip(struct ica_run_item *item, const struct ica_pixels *picture)
 {
@@ -72,16 +81,14 @@ static void embed_with_siglip(struct ica_run_item *item, const struct ica_pixels
     if (!item->siglip || ica_second_embedder_find(siglip, image, item->siglip)) {
         return;
     }
+    ica_text_preload_step(&context->text_preload, &context->engine);
     if (ica_second_embedder_embed(siglip, image, picture, item->siglip, NULL)) {
         atomic_store(&context->feeds_siglip, false);
         free(item->siglip);
         item->siglip = NULL;
         return;
     }
-    size_t n_computed = atomic_fetch_add(&context->n_siglip, 1) + 1;
-    if (atomic_load(&context->preloads_text)) {
-        ica_run_scores_preload_text(&context->engine, n_computed);
-    }
+    atomic_fetch_add(&context->n_siglip, 1);
 }
 
 /* The colours of all that the model sees: each square has its subject near its centre. */

@@ -11,19 +11,29 @@
 
 #define ICA_SMALL_RUN 1000 /* images; larger runs spill rarely used data to disk */
 
+/* Loads SigLIP's text encoder while a run still embeds its images. Starts all zero. */
+struct ica_text_preload {
+    atomic_bool is_wanted;  /* the run's names may need the encoder */
+    atomic_size_t n_images; /* that SigLIP has begun since then */
+};
+
+/* A worker calls this before SigLIP computes an image. One of these calls loads the text encoder,
+ * if it is wanted, while the other workers go on. */
+void ica_text_preload_step(struct ica_text_preload *self, const struct ica_engine *engine);
+
 /* What all items of a run share with the workers. */
 struct ica_run_context {
     struct ica_engine engine;
     struct ica_run_options options;
     struct ica_miniature_file miniatures; /* spill file of a large run */
-    atomic_int thumbnails;     /* enum ica_thumbnails; it may be less than the options say */
-    atomic_bool cancelled;     /* items that have not begun are skipped */
-    atomic_size_t n_decoded;   /* items whose file is not needed any more */
-    atomic_size_t n_done;      /* items that were processed or rejected */
-    atomic_size_t n_bytes;     /* memory used by all items */
-    atomic_bool feeds_siglip;  /* SigLIP embeds each file that is decoded */
-    atomic_size_t n_siglip;    /* items that SigLIP embedded */
-    atomic_bool preloads_text; /* see ica_run_scores_preload_text() */
+    atomic_int thumbnails;    /* enum ica_thumbnails; it may be less than the options say */
+    atomic_bool cancelled;    /* items that have not begun are skipped */
+    atomic_size_t n_decoded;  /* items whose file is not needed any more */
+    atomic_size_t n_done;     /* items that were processed or rejected */
+    atomic_size_t n_bytes;    /* memory used by all items */
+    atomic_bool feeds_siglip; /* SigLIP embeds each file that is decoded */
+    atomic_size_t n_siglip;   /* items that SigLIP embedded */
+    struct ica_text_preload text_preload;
     struct ica_kept_pictures *pictures; /* owned; may be NULL */
 };
 

@@ -18,8 +18,6 @@
 #define DOUBTFUL_SHARE 0.15F              /* an image is doubtful if its best name has less */
 #define DOUBTFUL_RATE  8                  /* how much more often such images are sampled */
 #define GOLDEN_RATIO   0.6180339887498949 /* its multiples spread evenly, modulo 1 */
-/* Half of the runs of this many images need the text encoder, and a quarter of those with 32. */
-#define TEXT_IS_LIKELY 64
 
 /* SigLIP's pass over some rows. Each is a task of its own, so no worker waits for another. */
 struct pass {
@@ -87,13 +85,6 @@ void ica_run_scores_read_ahead(const struct ica_engine *engine,
     const struct ica_name_tree *tree = NULL;
     if (engine->vocabulary) {
         (void)get_name_tree(engine, options, true, &tree, NULL);
-    }
-}
-
-void ica_run_scores_preload_text(const struct ica_engine *engine, size_t n_computed)
-{
-    if (n_computed == TEXT_IS_LIKELY && engine->models) {
-        ica_model_set_preload_text(engine->models, ica_second_embedder_model(engine->siglip));
     }
 }
 
@@ -173,6 +164,7 @@ static enum ica_status embed_row(struct ica_run_scores *self, size_t row, bool *
     float *embedding = ica_array_new(model->dim, sizeof *embedding);
     enum ica_status status = embedding ? ICA_OK : ica_error_nomem(err, "an embedding");
     if (!status && !ica_second_embedder_find(siglip, image, embedding)) {
+        ica_text_preload_step(&self->text_preload, self->engine);
         struct ica_pixels pixels = {0};
         const struct ica_picture_size size = {.crop = model->crop, .is_for_siglip = true};
         status = ica_pictures_get(self->pictures, row, &size, &pixels, err);
@@ -200,13 +192,10 @@ static void run_task(void *argument)
         !atomic_exchange(&pass->has_stopped, true)) {
         pass->scores->failure = error;
     }
-    size_t n_computed = was_computed ? atomic_fetch_add(&pass->n_computed, 1) + 1 : 0;
     if (!was_computed) {
         atomic_fetch_add(&pass->n_cached, 1);
-    } else if (n_computed == 1) {
+    } else if (atomic_fetch_add(&pass->n_computed, 1) == 0) {
         pass->first_s = ica_clock_now_s(pass->scores->engine->clock);
-    } else if (pass->scores->preloads_text) {
-        ica_run_scores_preload_text(pass->scores->engine, n_computed);
     }
     atomic_store(&task->is_done, true);
 }

@@ -36,7 +36,7 @@ struct ica_run_scores {
     double image_s;            /* the time between two of SigLIP's uncached embeddings, or 0 */
     bool is_stale;             /* embeddings were added since the scores were computed */
     bool skips_specific_names; /* they are left to the groups' means */
-    bool preloads_text;        /* see ica_run_scores_preload_text() */
+    struct ica_text_preload text_preload;
 };
 
 /* How many images SigLIP may see, if it can share the decoding with the engine's model; else 0. */
@@ -50,10 +50,6 @@ size_t ica_run_scores_shared_budget(const struct ica_engine *engine,
  * when ica_run_scores_init() tries again. */
 void ica_run_scores_read_ahead(const struct ica_engine *engine,
                                const struct ica_grouping_options *options);
-
-/* Workers call this with the number of images that SigLIP has computed for a run. Once the names
- * are likely to need the text encoder, one worker loads it while the others go on. */
-void ica_run_scores_preload_text(const struct ica_engine *engine, size_t n_computed);
 
 /* Everything is borrowed. `pictures` may be NULL. `store` may be all zero. `*self` is to be cleared
  * whatever is returned. ICA_EMODEL (the vocabulary is damaged), ICA_ENOMEM. */

@@ -16,7 +16,7 @@
 #define PER_FACET  2
 #define N_DEPICTED (ICA_MAX_JUDGED_PHRASES - N_DETAILS)
 /* A detail is encoded if it has this share of the chance that it needs. The text encoder seldom
- * saves a less likely one, and loading it would be much of a small run's time. */
+ * saves a less likely one, and each phrase takes time. */
 #define MIN_PROMISE 0.75
 /* A phrase takes about half the time of an image. Like the number of groups, the budget of phrases
  * grows with the root of the number of images. */

@@ -126,9 +126,9 @@ static void make_key(const struct ica_network_config *config, char key[ICA_SHA25
     struct ica_sha256 hash;
     ica_sha256_init(&hash);
     /* The number of streams is applied when a graph is loaded, so all counts share one copy. */
-    (void)snprintf(how, sizeof how, "%d %d %zu %d", (int)config->precision,
+    (void)snprintf(how, sizeof how, "%d %d %zu %d %d", (int)config->precision,
                    (int)config->allows_bf16, config->n_threads / config->n_streams,
-                   (int)config->is_growing);
+                   (int)config->is_growing, (int)config->runs_seldom);
     add_engine_version(&hash);
     add_text(&hash, config->graph_path);
     add_text(&hash, config->device);

@@ -179,9 +179,10 @@ static size_t list_properties(const struct ica_network_config *config, bool is_c
         list[n++] = (ov_property_t){"INFERENCE_NUM_THREADS", numbers[1]};
         list[n++] = (ov_property_t){"ENABLE_CPU_PINNING", "NO"};
     }
-    if (is_cpu && config->is_growing) {
-        /* OpenVINO 2026.4 computes attention wrongly in one piece where the number of keys is open
-         * and at least 8 (seen with AVX2). */
+    if (is_cpu && (config->is_growing || config->runs_seldom)) {
+        /* Fused kernels are compiled anew at each load, which is half of its time. And OpenVINO
+         * 2026.4 computes fused attention wrongly where the number of keys is open and at least 8
+         * (seen with AVX2). */
         list[n++] = (ov_property_t){"SNIPPETS_MODE", "DISABLE"};
     }
     if (cache_dir) {
