@@ -112,7 +112,9 @@ struct ica_job_store_ops {
 
     /* Lease the longest-waiting job for `lease_ms`, skipping collections that are being worked on.
      * A requeued job goes to the back of the queue, so that it cannot block the others.
-     * Restricted to `collection` if it is not NULL. `out->id` is "" if there is no job. */
+     * Restricted to `collection` if it is not NULL. `out->id` is "" if there is no job. Owners
+     * whose names differ only in a final number are threads of one process, and leave each other's
+     * jobs alone. */
     enum ica_status (*take)(struct ica_job_store *self, const char *owner, unsigned lease_ms,
                             const char *collection, struct ica_job *out, struct ica_error *err);
 

@@ -131,6 +131,15 @@ static unsigned take_and_die(struct fixture *f)
     return job.n_deaths;
 }
 
+static void test_a_paused_process_does_not_take_a_job_from_itself(void **state)
+{
+    struct fixture *f = *state;
+    struct ica_job job = add(f, 1);
+    (void)take(f, "host 17 0", NO_LEASE_MS);
+    assert_string_equal(take(f, "host 17 1", LEASE_MS).id, "");
+    assert_string_equal(take(f, "host 18 1", LEASE_MS).id, job.id);
+}
+
 static void test_only_deaths_in_a_row_are_counted(void **state)
 {
     struct fixture *f = *state;
@@ -435,6 +444,8 @@ int main(void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test_setup_teardown(test_one_at_a_time, set_up, tear_down),
         cmocka_unit_test_setup_teardown(test_owners_vanish, set_up, tear_down),
+        cmocka_unit_test_setup_teardown(test_a_paused_process_does_not_take_a_job_from_itself,
+                                        set_up, tear_down),
         cmocka_unit_test_setup_teardown(test_only_deaths_in_a_row_are_counted, set_up, tear_down),
         cmocka_unit_test_setup_teardown(test_cancelled, set_up, tear_down),
         cmocka_unit_test_setup_teardown(test_writes_need_the_lease, set_up, tear_down),

@@ -163,8 +163,12 @@ static enum ica_status add_routine(struct ica_job_store *self, const char *colle
 
 /* ---- Taking ---- */
 
+/* ?2 is the taker. When a process has been suspended, the leases of its other threads have expired,
+ * but those threads go on. Taking their jobs would count as deaths. */
 #define IS_AVAILABLE                                                                               \
-    " (state = 'running' AND lease_ms < ?9 OR state = 'waiting' AND NOT EXISTS (SELECT 1"          \
+    " (state = 'running' AND lease_ms < ?9"                                                        \
+    "  AND (jobs.owner = ?2 OR rtrim(jobs.owner, '0123456789') <> rtrim(?2, '0123456789'))"        \
+    "  OR state = 'waiting' AND NOT EXISTS (SELECT 1"                                              \
     "  FROM jobs AS other WHERE other.collection = jobs.collection AND other.state = 'running'))"
 
 struct take_args {
@@ -205,7 +209,8 @@ static enum ica_status take_in_transaction(const struct ica_database *database, 
                         " WHERE (?1 = '' OR collection = ?1) AND" IS_AVAILABLE
                         " ORDER BY state = 'waiting', changed_ms, jobs.rowid LIMIT 1",
                         "FOR UPDATE SKIP LOCKED", ""),
-        {ICA_AS_TEXT(take_args->collection ? take_args->collection : "")}};
+        {ICA_AS_TEXT(take_args->collection ? take_args->collection : ""),
+         ICA_AS_TEXT(take_args->owner)}};
     const struct ica_sql claim = {
         "UPDATE jobs SET state = 'running', owner = ?2, lease_ms = ?9 + ?3, changed_ms = ?9"
         " WHERE id = ?1 AND" IS_AVAILABLE " RETURNING " COLUMNS,
