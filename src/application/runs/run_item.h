@@ -14,7 +14,7 @@
 /* Loads SigLIP's text encoder while a run still embeds its images. Starts all zero. */
 struct ica_text_preload {
     atomic_bool is_wanted;  /* the run's names may need the encoder */
-    atomic_size_t n_images; /* that SigLIP has begun since then */
+    atomic_size_t n_images; /* counts uncached images while the encoder is wanted */
 };
 
 /* A worker calls this before SigLIP computes an image. One of these calls loads the text encoder,

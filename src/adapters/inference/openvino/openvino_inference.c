@@ -180,9 +180,9 @@ static size_t list_properties(const struct ica_network_config *config, bool is_c
         list[n++] = (ov_property_t){"ENABLE_CPU_PINNING", "NO"};
     }
     if (is_cpu && (config->is_growing || config->runs_seldom)) {
-        /* Fused kernels are compiled anew at each load, which is half of its time. And OpenVINO
-         * 2026.4 computes fused attention wrongly where the number of keys is open and at least 8
-         * (seen with AVX2). */
+        /* Turn off operator fusion. Its JIT compilation is about half of a graph's load time. It
+         * also gives wrong results for attention in OpenVINO 2026.4, if the number of keys is
+         * dynamic and at least 8 (seen with AVX2). */
         list[n++] = (ov_property_t){"SNIPPETS_MODE", "DISABLE"};
     }
     if (cache_dir) {
