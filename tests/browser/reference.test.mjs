@@ -15,10 +15,11 @@ after(async () => { assert.equal(await server?.stop(), 0); });
 pageTest("the reference has every operation", () => `${server.url}docs`, {}, async (page) => {
   const api = await (await fetch(`${server.api}/openapi.json`)).json();
   const operations = Object.values(api.paths).flatMap((path) => Object.values(path));
+  // One query for all, because each takes long in so large a page.
+  const sections = await page.locator("section[id]").evaluateAll((all) => Object.fromEntries(all.map((section) =>
+    [section.id, [section.querySelector("h2")?.textContent, section.querySelectorAll(".answer").length]])));
   for (const { operationId, summary, responses } of operations) {
-    const section = page.locator(`section#${operationId}`);
-    assert.equal(await section.locator("h2").textContent(), summary);
-    assert.equal(await section.locator(".answer").count(), Object.keys(responses).length, summary);
+    assert.deepEqual(sections[operationId], [summary, Object.keys(responses).length]);
   }
   await assertFits(page, "the reference");
 });

@@ -79,14 +79,16 @@ class Keeper(Server):
     def wait(self, collection=None):
         """All jobs, as soon as they are over."""
         path = "/v1/jobs" + (f"?collection={collection.rsplit('/', 1)[1]}" if collection else "")
-        end = time.monotonic() + PATIENCE_S
+        start = time.monotonic()
         while True:
             jobs = self.get(path)["jobs"]
             if all(job["state"] not in ("waiting", "running") for job in jobs):
                 return jobs
-            if time.monotonic() > end:
+            waited = time.monotonic() - start
+            if waited > PATIENCE_S:
                 raise AssertionError(jobs)
-            time.sleep(0.05 + len(jobs) / 1000)  # a long list is work for the server, too
+            # Each answer is work for the server, so the longer the wait or the list, the longer the pause.
+            time.sleep(min(0.05 + waited / 4 + len(jobs) / 1000, 1))
 
     def names(self, collection):
         """{number: name} of the images."""

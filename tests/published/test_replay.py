@@ -30,11 +30,12 @@ class Replay(unittest.TestCase):
         photos = [pathlib.Path(shutil.copy(min(kind.iterdir()), folder / f"{row}.jpg"))
                   for row, kind in enumerate(sorted(CONCEPTS.iterdir())[::2])]
         options = ("--quiet", "--models-dir", hub.pull(replay.SIGLIP), "--cache-dir", work / "cache")
+        # The commands go first: they reuse stored outputs of the models, and leave them in the cache for the record.
+        command = (support.PROGRAM, "cluster", folder, "--format", "json", *options, "--effort")
+        results = {effort: json.loads(subprocess.check_output([*command, effort])) for effort in ("auto", "quick")}
         replay.record(PROGRAMS, folder, photos, records, *options)
-        for effort in "auto", "quick":
+        for effort, result in results.items():
             with self.subTest(effort):
-                result = json.loads(subprocess.check_output(
-                    [support.REAL_PROGRAM, "cluster", folder, "--format", "json", "--effort", effort, *options]))
                 found = [(group["description"], sorted(int(pathlib.Path(image).stem) for image in group["image_ids"]))
                          for group in result["clusters"]]
                 replayed, = replay.cluster(PROGRAMS, [records], "--effort", effort, *options)
