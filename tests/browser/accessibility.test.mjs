@@ -4,7 +4,7 @@
 import assert from "node:assert/strict";
 import { after, before, beforeEach } from "node:test";
 
-import { assertAccessible, assertFits, pageTest } from "./support/browser.mjs";
+import { assertAccessible, assertFits, pageTest, WIDTHS } from "./support/browser.mjs";
 import { Client, t } from "./support/client.mjs";
 import { samples, Scratch } from "./support/images.mjs";
 import { Proxy } from "./support/proxy.mjs";
@@ -111,7 +111,8 @@ async function assertReflows(page, what) {
   await page.setViewportSize(usual);
 }
 
-pageTest("axe finds nothing, and nothing is wider than the page", () => proxy.url, NETWORK, async (page, width) => {
+pageTest("axe finds nothing, and nothing is wider than the page", () => proxy.url,
+  { ...NETWORK, widths: WIDTHS }, async (page, width) => {
   const client = new Client(page);
   const check = async (what) => {
     await assertAccessible(page, what);

@@ -5,7 +5,7 @@ import assert from "node:assert/strict";
 import { after, before } from "node:test";
 
 import { readArchive } from "./support/archive.mjs";
-import { assertFits, eventually, pageTest } from "./support/browser.mjs";
+import { assertFits, eventually, IS_LONG, pageTest } from "./support/browser.mjs";
 import { Client, plural, t } from "./support/client.mjs";
 import { Family, HAS_CLIPS, HAS_FACES, SCREENS } from "./support/family.mjs";
 
@@ -241,7 +241,7 @@ const offersOf = ({ name, own = [], reorders, whole }) => ({
  * Whether to try what an action does here. The long tier tries it everywhere. Otherwise the first view tries all,
  * and the others try only every third of the actions that all photos have.
  */
-const isTried = (view, id, index) => Boolean(process.env.ICA_TEST_LONG) || view === VIEWS[0]
+const isTried = (view, id, index) => IS_LONG || view === VIEWS[0]
   || !OF_PHOTOS.includes(id) || (VIEWS.indexOf(view) + index) % 3 === 0;
 
 // A phone has the same actions, so only the laptop tries what they do.

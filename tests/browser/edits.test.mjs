@@ -183,7 +183,7 @@ editTest("edits outlast the slider, which is no step of Undo", async (client, pa
   await client.waitForCards(merged.length);
 });
 
-pageTest("the result is edited", () => server.url, {}, async (page, width, context) => {
+pageTest("the result is edited", () => server.url, { widths: WIDTHS }, async (page, width, context) => {
   const client = new Client(page);
   await client.cluster(samples());
   const groups = await client.groups();

@@ -200,7 +200,7 @@ lookTest("a finger swipes through the lightbox", async (client, page) => {
     document.querySelector("dialog.lightbox h2").textContent !== old, first);
 }, { widths: [360] });
 
-pageTest("the result is looked at", () => server.url, {}, async (page, width, context) => {
+pageTest("the result is looked at", () => server.url, { widths: WIDTHS }, async (page, width, context) => {
   const client = new Client(page);
   await client.cluster(samples());
   for (const { title, body } of looks.filter(({ widths }) => widths.includes(width))) {

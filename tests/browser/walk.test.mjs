@@ -6,16 +6,15 @@ import assert from "node:assert/strict";
 import { createHash } from "node:crypto";
 import { after, before, test } from "node:test";
 
-import { eventually } from "./support/browser.mjs";
+import { eventually, IS_LONG } from "./support/browser.mjs";
 import { t } from "./support/client.mjs";
 import { samples } from "./support/images.mjs";
 import { Server } from "./support/server.mjs";
 import { inOrder, linesOf, Model, typedName } from "./support/walk-model.mjs";
 import { nameOf, Window } from "./support/walk-window.mjs";
 
-const IS_LONG = Boolean(process.env.ICA_TEST_LONG);
 const FIRST_SEED = Number(process.env.ICA_TEST_SEED ?? 1);
-const N_WALKS = Number(process.env.ICA_TEST_WALKS ?? (IS_LONG ? 200 : 3));
+const N_WALKS = Number(process.env.ICA_TEST_WALKS ?? (IS_LONG ? 200 : 2));
 const N_STEPS = IS_LONG ? 30 : 20;
 const PHOTOS = samples(3);
 const LATER_PHOTOS = samples(4).filter((path) => !PHOTOS.includes(path));

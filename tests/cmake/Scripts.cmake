@@ -35,6 +35,9 @@ function(ica_options_of name)
   set(options ${options} PARENT_SCOPE)
 endfunction()
 
+# The options of a test in the long tier.
+set(long LABELS long TIMEOUT 7200 ENVIRONMENT ICA_TEST_LONG=1)
+
 # The main job through each interface, for ./test.sh. None of these may skip.
 set(core integration/cli integration/v1 python/package browser/first-run browser/results)
 
@@ -122,7 +125,7 @@ endforeach()
 set(two_servers collection_files collection_walk)
 set(remote_store collections collection_files collection_walk
   albums dates image_text jobs people review # their SQL is in no contract
-  sharing privacy clean_up) # they guard private files
+  sharing) # it guards private files
 foreach(variant two_servers remote_store)
   string(TOUPPER ICA_TEST_${variant}=1 setting)
   foreach(name IN LISTS ${variant})
@@ -186,12 +189,14 @@ ica_test(clients/javascript IN asan COMMAND ${node} unit ${CMAKE_CURRENT_SOURCE_
 ica_names(names browser/*.test.mjs)
 foreach(name IN LISTS names)
   ica_options_of(browser/${name})
-  ica_test(browser/${name} ${options} COMMAND ${node} browser ${CMAKE_CURRENT_SOURCE_DIR}/browser/${name}.test.mjs)
+  set(flow COMMAND ${node} browser ${CMAKE_CURRENT_SOURCE_DIR}/browser/${name}.test.mjs)
+  ica_test(browser/${name} ${options} ${flow})
+  list(FILTER options INCLUDE REGEX REAL_INFERENCE)
+  ica_test(long/browser/${name} ${options} ${long} ${flow}) # at both widths, and its searches in full
 endforeach()
 
 # ---- Long searches. The tests above run a seeded sample of each; tests/integration/server.py has LONG. ----
 
-set(long LABELS long TIMEOUT 7200 ENVIRONMENT ICA_TEST_LONG=1)
 ica_script(long/kills integration/test_collection_faults.py ${long} ARGUMENTS Killed)
 ica_script(long/killed_backups integration/test_backup.py ${long} ARGUMENTS Killed)
 ica_script(long/changed_files integration/test_changed_files.py ${long})
@@ -200,12 +205,13 @@ ica_script(long/collection_rules integration/test_collection_rules.py ${long})
 ica_script(long/collection_walk integration/test_collection_walk.py ${long})
 ica_script(long/privacy integration/test_privacy.py ${long} ARGUMENTS Walk)
 ica_script(long/requests integration/test_openapi.py ${long} ARGUMENTS Generated)
+foreach(name privacy clean_up) # CI runs them on the default store
+  ica_script(long/remote_store/${name} integration/test_${name}.py ${long} ICA_TEST_REMOTE_STORE=1)
+endforeach()
 set(long_published ${long} ${published} LOCK published) # they share one model store
 ica_script(long/model_loads published/test_embeddings.py ${long_published} ARGUMENTS -k every_load)
 ica_script(long/presets published/test_embeddings.py ${long_published} ARGUMENTS -k proof_of_concept)
 ica_script(long/captions published/test_smolvlm.py ${long_published} ARGUMENTS -k tokens -k command_line)
-ica_test(long/actions ${long} COMMAND ${node} browser ${CMAKE_CURRENT_SOURCE_DIR}/browser/actions.test.mjs)
-ica_test(long/page_walk ${long} COMMAND ${node} browser ${CMAKE_CURRENT_SOURCE_DIR}/browser/walk.test.mjs)
 
 set(soak COMMAND ${ICA_PYTHON} ${PROJECT_SOURCE_DIR}/bench/bench_soak.py $<TARGET_FILE:image-cluster-ai>)
 ica_test(long/soak ${long} ${soak})

@@ -7,11 +7,13 @@ import { createRequire } from "node:module";
 import { join } from "node:path";
 import { after, test } from "node:test";
 import { setTimeout as sleep } from "node:timers/promises";
+import { crc32 } from "node:zlib";
 
 const require = createRequire(join(process.env.ICA_DRIVER_DIR, "package.json"));
 const { chromium } = require("playwright-core");
 
-export const WIDTHS = [360, 1440];
+export const IS_LONG = Boolean(process.env.ICA_TEST_LONG); // the tier of long searches
+export const WIDTHS = [360, 1440]; // a phone's and a desktop's
 export const AXE = require("axe-core").source;
 const SIZES = { 360: { width: 360, height: 740 }, 1440: { width: 1440, height: 900 } };
 const RETRY_MS = 50;
@@ -86,15 +88,18 @@ export async function openPage(url, { width = 1440, tolerate, ...options } = {})
   return page;
 }
 
+/** The long tier has both widths. The others have one, chosen by the title so that a test keeps it. */
+const sampledWidths = (title) => (IS_LONG ? WIDTHS : [WIDTHS[crc32(title) % WIDTHS.length]]);
+
 /**
- * A test with a watched page at each of `widths`, by default a phone's and a desktop's.
+ * A test with a watched page at each of `widths`, by default those of sampledWidths().
  * @param {string} title
  * @param {() => string} url
  * @param {object} options those of openPage, and `widths`
  * @param {(page, width: number, context: import("node:test").TestContext) => Promise<void>} body may
  *   have tests of its own, `context.test(...)`
  */
-export function pageTest(title, url, { widths = WIDTHS, ...options }, body) {
+export function pageTest(title, url, { widths = sampledWidths(title), ...options }, body) {
   for (const width of widths) {
     test(`${title} (${width} px)`, async (context) => {
       const page = await openPage(url(), { width, ...options });
