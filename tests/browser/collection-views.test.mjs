@@ -7,7 +7,7 @@ import { basename, join } from "node:path";
 import { after, afterEach, before } from "node:test";
 
 import { readArchive } from "./support/archive.mjs";
-import { assertAccessible, assertFits, dropFiles, eventually, pageTest } from "./support/browser.mjs";
+import { assertAccessible, assertFits, dropFiles, eventually, pageTest, WIDTHS } from "./support/browser.mjs";
 import { Client, plural, t } from "./support/client.mjs";
 import { samples, Scratch } from "./support/images.mjs";
 import { Server } from "./support/server.mjs";
@@ -145,7 +145,7 @@ pageTest("a copy is not listed when the one that stays has gone meanwhile", at("
   });
 
 pageTest("images are found by words, filters and likeness, and make a group", at("search"),
-  { tolerate: /status of 400/ }, async (page, width) => { // one file is not an image
+  { tolerate: /status of 400/, widths: WIDTHS }, async (page, width) => { // one file is not an image
     const view = page.locator("ic-search");
     const found = view.locator(".found");
     // Touch screens show this button only to a keyboard; first-run.test.mjs uses the viewer's.

@@ -16,10 +16,13 @@ pageTest("the reference has every operation", () => `${server.url}docs`, {}, asy
   const api = await (await fetch(`${server.api}/openapi.json`)).json();
   const operations = Object.values(api.paths).flatMap((path) => Object.values(path));
   // One query for all, because each takes long in so large a page.
-  const sections = await page.locator("section[id]").evaluateAll((all) => Object.fromEntries(all.map((section) =>
-    [section.id, [section.querySelector("h2")?.textContent, section.querySelectorAll(".answer").length]])));
+  const sections = await page.locator("section[id]").evaluateAll((all) => all.map((section) => ({
+    id: section.id,
+    titles: [...section.querySelectorAll("h2")].map((title) => title.textContent),
+    nAnswers: section.querySelectorAll(".answer").length })));
   for (const { operationId, summary, responses } of operations) {
-    assert.deepEqual(sections[operationId], [summary, Object.keys(responses).length]);
+    assert.deepEqual(sections.filter(({ id }) => id === operationId),
+      [{ id: operationId, titles: [summary], nAnswers: Object.keys(responses).length }]);
   }
   await assertFits(page, "the reference");
 });

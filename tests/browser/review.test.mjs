@@ -7,7 +7,7 @@ import { readFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import { after, before } from "node:test";
 
-import { assertAccessible, assertFits, eventually, openPage, pageTest } from "./support/browser.mjs";
+import { assertAccessible, assertFits, eventually, openPage, pageTest, WIDTHS } from "./support/browser.mjs";
 import { Client, plural, t } from "./support/client.mjs";
 import { samples, Scratch } from "./support/images.mjs";
 import { Server } from "./support/server.mjs";
@@ -35,7 +35,7 @@ after(async () => {
 });
 
 pageTest("groups become classes, which are reviewed and sort new photos", () => server.url,
-  { tolerate: /status of 503/ }, async (page, width) => {
+  { tolerate: /status of 503/, widths: WIDTHS }, async (page, width) => {
     const folder = (name) => join(scratch.path, String(width), name);
     const add = (kinds) => samples().filter((path) => kinds.includes(kindOf(path))).forEach((path) =>
       scratch.file(`${width}/${path.endsWith("5.jpg") ? "new" : "photos"}/${basename(path)}`, readFileSync(path)));

@@ -5,7 +5,7 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { after, before } from "node:test";
 
-import { assertAccessible, assertFits, eventually, pageTest } from "./support/browser.mjs";
+import { assertAccessible, assertFits, eventually, pageTest, WIDTHS } from "./support/browser.mjs";
 import { Client, names as fileNames, plural, t } from "./support/client.mjs";
 import { samples } from "./support/images.mjs";
 import { Server } from "./support/server.mjs";
@@ -169,7 +169,8 @@ pageTest("a theme stands above its groups, and its former address leads there", 
   await follow(`${page.url().split("?")[0]}?`);
 });
 
-pageTest("single photos name their theme, and rows show all groups theme by theme", () => server.url, {}, async (page, width) => {
+pageTest("single photos name their theme, and rows show all groups theme by theme", () => server.url,
+  { widths: WIDTHS }, async (page, width) => {
   const client = new ThemeClient(page);
   const paths = samples().slice(0, 10);
   const answer = syntheticAnswer(fileNames(paths), 6); // four pairs and two single photos

@@ -4,7 +4,7 @@
 import assert from "node:assert/strict";
 import { after, before } from "node:test";
 
-import { assertAccessible, assertFits, eventually, pageTest } from "./support/browser.mjs";
+import { assertAccessible, assertFits, eventually, pageTest, WIDTHS } from "./support/browser.mjs";
 import { writeCameraRoll } from "./support/camera-roll.mjs";
 import { Client, plural, t } from "./support/client.mjs";
 import { Scratch } from "./support/images.mjs";
@@ -44,7 +44,8 @@ const waitForMonth = (page, month) => page.waitForFunction((text) => {
   return Math.abs(top - document.querySelector(".kept-head")?.offsetHeight) < 40 || (isAtEnd && top > 0 && top < innerHeight);
 }, month);
 
-pageTest("photos are shown by date, and the scrubber jumps", at("timeline"), {}, async (page, width) => {
+pageTest("photos are shown by date, and the scrubber jumps", at("timeline"),
+  { widths: WIDTHS }, async (page, width) => {
   const newest = photo(page, roll.events.christmas.at(-1));
   await eventually(async () => {
     assert.match(await newest.getAttribute("aria-label"), /, 25 December 2025, Berlin$/);
